@@ -7,6 +7,7 @@ import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
 import io.cornerstone.recipes.coordinator.internal.NoSession;
+import io.cornerstone.recipes.internal.barrier.Lowering;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
@@ -63,6 +64,7 @@ public final class CoordinatedBarrier {
   public void await(Duration timeout) throws InterruptedException, TimeoutException {
     Deadline deadline = context.deadline(timeout);
     CompletableFuture<Void> seenRaised = new ParkingFuture<>();
+    Lowering lowering = new Lowering();
     CompletableFuture<Void> lowered =
         RangeFollower.await(
             context.client(),
@@ -71,7 +73,7 @@ public final class CoordinatedBarrier {
               if (!keys.isEmpty()) {
                 seenRaised.complete(null);
               }
-              return keys.isEmpty();
+              return lowering.test(keys);
             });
     Timeouts.limitWait(
         context.client(),

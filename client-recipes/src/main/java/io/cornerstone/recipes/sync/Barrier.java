@@ -7,6 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.recipes.internal.barrier.Lowering;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
 import io.cornerstone.recipes.session.Session;
@@ -70,6 +71,6 @@ public final class Barrier {
    * CompletableFuture#orTimeout}.
    */
   public CompletableFuture<Void> await() {
-    return RangeFollower.await(client, KeyRange.single(key), keys -> keys.isEmpty());
+    return RangeFollower.await(client, KeyRange.single(key), new Lowering());
   }
 }

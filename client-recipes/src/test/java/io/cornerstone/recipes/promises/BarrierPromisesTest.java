@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.kv.Kv;
 import io.cornerstone.recipes.CoordinatedBarrier;
 import io.cornerstone.recipes.CoordinatedDoubleBarrier;
 import io.cornerstone.recipes.partitions.App;
@@ -11,6 +12,7 @@ import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.sync.Barrier;
 import io.cornerstone.recipes.sync.CountDown;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -35,6 +37,73 @@ class BarrierPromisesTest {
           assertThatThrownBy(
                   () -> scene.bert.coordinator.barrier("b").await(Duration.ofSeconds(20)))
               .isInstanceOf(TimeoutException.class);
+        });
+  }
+
+  /** Anna waits in both ways, and is cut off while Bert acts and the history is compacted. */
+  private static List<CompletableFuture<?>> waitAcrossCompaction(Scene scene, App.Code meanwhile)
+      throws Exception {
+    scene.bert.coordinator.barrier("b").raise();
+    CoordinatedBarrier barrier = scene.anna.coordinator.barrier("b");
+    List<CompletableFuture<?>> waits =
+        List.of(barrier.async().await(), scene.anna.run(() -> barrier.await(Duration.ofHours(1))));
+    scene.pass(1);
+    scene.world.isolate(scene.anna.process);
+    scene.world.breakConnections(scene.cluster.awaitLeader());
+    scene.pass(1);
+    meanwhile.run();
+    Kv kv = scene.bert.coordinator.client().kv();
+    scene.await(kv.compact(scene.await(kv.put("other", "")).revision()));
+    assertThat(waits).noneMatch(CompletableFuture::isDone);
+    scene.world.heal();
+    scene.pass(60);
+    return waits;
+  }
+
+  @Test
+  void aWaiterThatWasCutOffContinuesIfTheBarrierWasLoweredAndRaisedAgain() {
+    Scene.run(
+        scene -> {
+          CoordinatedBarrier barrier = scene.bert.coordinator.barrier("b");
+          var waits =
+              waitAcrossCompaction(
+                  scene,
+                  () -> {
+                    barrier.lower();
+                    barrier.raise();
+                  });
+          assertThat(waits).allSatisfy(wait -> assertThat(wait).isCompleted());
+        });
+  }
+
+  @Test
+  void aWaiterThatWasCutOffStaysIfTheBarrierWasOnlyRaisedAgain() {
+    Scene.run(
+        scene -> {
+          CoordinatedBarrier barrier = scene.bert.coordinator.barrier("b");
+          var waits = waitAcrossCompaction(scene, barrier::raise);
+          assertThat(waits).noneMatch(CompletableFuture::isDone);
+          barrier.lower();
+          waits.forEach(scene::await);
+        });
+  }
+
+  @Test
+  void aWaiterStaysIfARestoreBringsBackAnEarlierRaise() {
+    Scene.run(
+        scene -> {
+          CoordinatedBarrier barrier = scene.bert.coordinator.barrier("b");
+          barrier.raise();
+          var backup = scene.cluster.backup();
+          barrier.lower();
+          barrier.raise();
+          var waiting = scene.anna.coordinator.barrier("b").async().await();
+          scene.pass(1);
+          scene.cluster.restore(backup);
+          scene.pass(60);
+          assertThat(waiting).isNotDone();
+          barrier.lower();
+          scene.await(waiting);
         });
   }
 

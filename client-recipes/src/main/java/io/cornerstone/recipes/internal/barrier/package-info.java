@@ -1,4 +1,4 @@
-/** The rounds of a double barrier. Not API. */
+/** The wait at a barrier, and the rounds of a double barrier. Not API. */
 @NullMarked
 package io.cornerstone.recipes.internal.barrier;
 
