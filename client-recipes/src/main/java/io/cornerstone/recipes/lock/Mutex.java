@@ -106,7 +106,8 @@ public final class Mutex {
    * hosts start at the same time and that must run once: the minimum must exceed the difference of
    * their clocks.
    *
-   * <p>Costs a lease for each request, and replaces {@link #withDelayAfterLoss}.
+   * <p>Costs a lease for each request, and replaces {@link #withDelayAfterLoss}. A waiter whose
+   * session ends can also fail with {@link io.cornerstone.client.EtcdException}.
    *
    * @param minimum whole seconds, raised by the server to its minimum (2 s by default)
    * @throws IllegalArgumentException if the time is not positive, or exceeds about 285 years
@@ -121,7 +122,8 @@ public final class Mutex {
    * wait for this additional time. For resources that cannot check a {@linkplain Hold#fencingToken
    * fencing token} and may still receive requests of the former holder.
    *
-   * <p>Costs a lease for each request, and replaces {@link #withMinimumHold}.
+   * <p>Costs a lease for each request, and replaces {@link #withMinimumHold}. A waiter whose
+   * session ends can also fail with {@link io.cornerstone.client.EtcdException}.
    *
    * @throws IllegalArgumentException if the delay is not positive, or exceeds about 190 years
    */
@@ -166,8 +168,10 @@ public final class Mutex {
    *
    * <p>The result completes after the release, with the outcome of the work. It fails with {@link
    * io.cornerstone.recipes.HoldLostException} if the lock was not guaranteed until the end of the
-   * work. After successful work, it also fails if the cluster refuses the {@linkplain Hold#release
-   * release}.
+   * work. If the work has failed too, the result can have its exception instead. After successful
+   * work, the result also fails if the cluster refuses the {@linkplain Hold#release release}, but
+   * not if the session ends during the release. {@link io.cornerstone.recipes.Coordinator#close}
+   * does not wait for the work, even if the session is the coordinator's.
    *
    * <p>Completing the result early, as {@code cancel} and {@code orTimeout} do, withdraws the wait.
    * Work that has begun is never cancelled, and keeps the lock until it ends; it can learn of a

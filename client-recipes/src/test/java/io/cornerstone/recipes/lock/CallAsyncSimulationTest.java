@@ -283,6 +283,41 @@ class CallAsyncSimulationTest {
         });
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void theFailureOfWorkThatReleasesItsHoldNamesTheRelease(Kind kind) {
+    run(
+        kind,
+        rig -> {
+          var result = rig.lock.call(WAIT, hold -> rig.work.thenApply(done -> released(hold)));
+          rig.world.advance(MOMENT);
+          rig.work.complete("done");
+          assertThat(rig.failureOf(result))
+              .isInstanceOf(HoldLostException.class)
+              .hasMessageEndingWith("it was released while the work ran");
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aReleaseAfterALossIsNotNamedAsItsCause(Kind kind) {
+    run(
+        kind,
+        rig -> {
+          var result = rig.lock.call(WAIT, hold -> hold.lost().thenApply(cause -> released(hold)));
+          rig.world.advance(MOMENT);
+          rig.world.await(rig.admin.leases().revoke(rig.session.leaseId()));
+          assertThat(rig.failureOf(result))
+              .isInstanceOf(HoldLostException.class)
+              .hasMessageNotContaining("released");
+        });
+  }
+
+  private static String released(Hold hold) {
+    hold.release();
+    return "done";
+  }
+
   @Test
   void aRefusedReleaseIsReportedAndRepeated() {
     run(

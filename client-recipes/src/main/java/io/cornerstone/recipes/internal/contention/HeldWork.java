@@ -66,6 +66,9 @@ public final class HeldWork {
 
   private volatile @Nullable SometimesOnThread future;
 
+  /** Ends the message of a loss. It is empty unless the cause is in this process. */
+  private volatile String explanation = "";
+
   /** Guarded by the lock, so that no interrupt follows the end of the work. */
   private State state = State.RUNNING;
 
@@ -262,6 +265,13 @@ public final class HeldWork {
     end();
   }
 
+  /** Notes that other code is about to release the hold, which will stop the work. */
+  void noteRelease() {
+    if (!isStopped() && hold.isHeld()) {
+      explanation = "; it was released while the work ran";
+    }
+  }
+
   /** Stops the work, unless the watchdog has done that before or the work has ended. */
   void stop() {
     boolean isOverdue = hold instanceof TimeLimited limited && limited.isOverdue();
@@ -332,7 +342,8 @@ public final class HeldWork {
 
   private HoldLostException lost(@Nullable Throwable cause) {
     HoldLostException lost =
-        new HoldLostException("the hold was not certain until the end of the work: " + hold.key());
+        new HoldLostException(
+            "the hold was not certain until the end of the work: " + hold.key() + explanation);
     if (cause != null) {
       lost.initCause(cause);
     }

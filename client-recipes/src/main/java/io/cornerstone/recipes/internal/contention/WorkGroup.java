@@ -53,11 +53,16 @@ public final class WorkGroup {
     return List.copyOf(running);
   }
 
-  /** Lets the work of the calling thread, which releases the hold, run on without the hold. */
+  /**
+   * Lets the work of the calling thread, which releases the hold, run on without the hold. The
+   * failure of all other work will name this release.
+   */
   public void detachCaller() {
     for (HeldWork work : snapshot()) {
       if (work.isCaller()) {
         work.detach();
+      } else {
+        work.noteRelease();
       }
     }
   }
