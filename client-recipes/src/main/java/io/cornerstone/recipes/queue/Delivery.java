@@ -25,6 +25,9 @@ import java.util.concurrent.CompletableFuture;
  * client.txn().guardedBy(job)}. The {@linkplain #fencingToken fencing token} increases with each
  * delivery of the item.
  *
+ * <p>Only this process enforces the visibility timeout. If it is frozen or cut off, the item
+ * returns when its session ends.
+ *
  * <p>The first call of {@code ack}, {@code nack}, {@code fail}, {@code release} or {@code close}
  * that succeeds determines the result; later ones have no effect. All but {@code ack} first stop
  * the work in {@link #call}, as the release of a lock does. Thread-safe.
@@ -113,6 +116,9 @@ public interface Delivery<T> extends Hold {
   /**
    * Sets the time from now after which the item returns to the queue. Has no effect after the item
    * was acknowledged, given back or lost.
+   *
+   * <p>A handler, or the work in {@link #call}, can be interrupted a second before the end, or a
+   * quarter of this time if that is less. So extend again before three quarters have passed.
    *
    * @throws IllegalArgumentException if the time is not positive
    */

@@ -19,6 +19,8 @@ import java.util.concurrent.CompletableFuture;
  */
 record GiveBacks(QueueSpec<?> spec, Session session, int deliveries) {
   private static final String TIMED_OUT = "the visibility timeout has passed";
+  private static final String STOPPED =
+      TIMED_OUT + " or is near: a handler is interrupted up to a second before it";
 
   /** Whether this failure makes the item a dead letter. */
   boolean isFinal(Throwable cause) {
@@ -38,7 +40,7 @@ record GiveBacks(QueueSpec<?> spec, Session session, int deliveries) {
    */
   GiveBack afterFailure(Throwable cause, boolean isOverdue) {
     Duration backoff = spec.backoff(deliveries, Environment.of(session.client()).random());
-    String error = cause instanceof HoldLostException && isOverdue ? TIMED_OUT : textOf(cause);
+    String error = cause instanceof HoldLostException && isOverdue ? STOPPED : textOf(cause);
     return new GiveBack(isFinal(cause), spec.dueMillis(backoff), failure(error));
   }
 

@@ -201,6 +201,7 @@ final class TakenItem<T> extends AbstractHold
   @Override
   public void extend(Duration visibilityTimeout) {
     Arguments.requirePositive(visibilityTimeout, "visibilityTimeout");
+    work.beforeExtension(visibilityTimeout);
     visibility.limit(visibilityTimeout);
   }
 
@@ -244,8 +245,12 @@ final class TakenItem<T> extends AbstractHold
   /** Work is stopped a margin before the visibility timeout. */
   @Override
   public boolean isOverdue() {
-    Duration left = visibility.remaining();
-    return left.compareTo(HeldWork.MARGIN_MAX) <= 0 && left.compareTo(hold.remaining()) <= 0;
+    return visibility.isWithinMargin() && visibility.remaining().compareTo(hold.remaining()) <= 0;
+  }
+
+  @Override
+  public Duration remainingWithoutLimit() {
+    return hold.remaining();
   }
 
   /** Whether the item may belong to another worker for another reason than its timeout. */

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.TimeLimits;
+import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import java.time.Duration;
 
@@ -24,6 +25,9 @@ final class Visibility implements Registration {
   @GuardedBy("this")
   private long endNanos;
 
+  @GuardedBy("this")
+  private Duration margin = Duration.ZERO; // No work has a greater one before the current limit.
+
   /** Unlimited until it is {@linkplain #limit limited}. */
   Visibility(Environment environment, Runnable onOver) {
     this.environment = environment;
@@ -33,6 +37,7 @@ final class Visibility implements Registration {
   /** Ends the time after this duration, counted from now, instead of any earlier limit. */
   synchronized void limit(Duration duration) {
     endNanos = environment.nanos() + TimeLimits.nanos(duration);
+    margin = HeldWork.marginFor(duration);
     long number = ++limits;
     timer.put(
         environment.after(
@@ -50,6 +55,11 @@ final class Visibility implements Registration {
 
   synchronized Duration remaining() {
     return limits > 0 ? Duration.ofNanos(Math.max(0, endNanos - environment.nanos())) : UNLIMITED;
+  }
+
+  /** Whether the limit is so near that it can have stopped work. */
+  synchronized boolean isWithinMargin() {
+    return remaining().compareTo(margin) <= 0;
   }
 
   /** Ends the timer. */

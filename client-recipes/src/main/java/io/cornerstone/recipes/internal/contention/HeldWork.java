@@ -23,6 +23,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * Runs work under a hold, and stops it before the guaranteed time of the hold ends.
  *
  * <p>A watchdog sleeps until the guaranteed lifetime of the hold has shrunk to the safety margin.
- * If the session was renewed meanwhile, it sleeps again.
+ * If the session was renewed meanwhile, it sleeps again. The margin before a {@linkplain
+ * TimeLimited time limit} starts as the same, and an extension of that limit can lower it.
  *
  * <pre>
  * RUNNING -> STOPPED   the hold is lost or uncertain, or another thread releases it
@@ -46,6 +48,7 @@ public final class HeldWork {
 
   private final Hold hold;
   private final Duration margin;
+  private final AtomicReference<Duration> limitMargin; // It is never more than the margin.
   private final @Nullable Session session; // Null for a hold of the user.
   private final Duration sessionMargin;
   private final Environment environment;
@@ -93,6 +96,9 @@ public final class HeldWork {
   public interface TimeLimited {
     /** Whether that limit is the reason why too little time remains. */
     boolean isOverdue();
+
+    /** The guaranteed time that would remain without that limit. */
+    Duration remainingWithoutLimit();
   }
 
   private HeldWork(
@@ -100,6 +106,7 @@ public final class HeldWork {
     this.hold = hold;
     this.groups = groups;
     this.margin = marginFor(hold.remaining());
+    this.limitMargin = new AtomicReference<>(margin);
     this.session = groups.isEmpty() ? null : groups.get(0).session();
     this.sessionMargin = session == null ? Duration.ZERO : StopMargin.of(session);
     this.cancel = cancel;
@@ -227,7 +234,11 @@ public final class HeldWork {
    * be.
    */
   private void check() {
-    Duration slack = hold.remaining().minus(margin);
+    Duration slack = hold.remaining().minus(requireNonNull(limitMargin.get()));
+    if (hold instanceof TimeLimited limited) {
+      // An extension must not lower the margin before the possible end of the session.
+      slack = Collections.min(List.of(slack, limited.remainingWithoutLimit().minus(margin)));
+    }
     if (session != null && !sessionMargin.isZero()) {
       // This margin must not shorten a limit of the hold itself, such as a visibility timeout.
       slack = Collections.min(List.of(slack, session.remaining().minus(sessionMargin)));
@@ -241,6 +252,11 @@ public final class HeldWork {
     Slot pending = new Slot();
     timer.put(pending); // This comes first, or it could replace the timer of the next check.
     pending.put(environment.timer(slack, next));
+  }
+
+  /** See {@link WorkGroup#beforeExtension}. */
+  void beforeExtension(Duration limit) {
+    limitMargin.updateAndGet(now -> Collections.min(List.of(now, marginFor(limit))));
   }
 
   boolean isCaller() {
@@ -281,6 +297,7 @@ public final class HeldWork {
         state = State.STOPPED;
         if (isOverdue) {
           execution.note(Reason.TIMEOUT);
+          explanation = "; work is stopped up to a second before the visibility timeout";
         }
         execution.stop(Reason.HOLD_LOST);
         if (cancel != null) {

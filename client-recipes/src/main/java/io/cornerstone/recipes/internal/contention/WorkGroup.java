@@ -54,6 +54,15 @@ public final class WorkGroup {
   }
 
   /**
+   * Lowers the margin of the running work to the {@linkplain HeldWork#marginFor margin} of a new
+   * time limit, if that is less. Call it first, so that no check sees that limit with the old
+   * margin.
+   */
+  public void beforeExtension(Duration limit) {
+    snapshot().forEach(work -> work.beforeExtension(limit));
+  }
+
+  /**
    * Lets the work of the calling thread, which releases the hold, run on without the hold. The
    * failure of all other work will name this release.
    */
