@@ -21,6 +21,11 @@ abstract class TimersPage extends Surroundings {
     reminders.onDue(4, timer -> remind(timer.key(), timer.payload(), timer.scheduledAt()));
   }
 
+  void atStart(CoordinatedTimers<String> reminders, ZoneId zone) throws InterruptedException {
+    coordinator.sessions().session().join();
+    reminders.set("tenant-3", Schedule.cron("0 6 * * *", zone), "report");
+  }
+
   void read(CoordinatedTimers<String> reminders) throws InterruptedException {
     Optional<Instant> next = reminders.get("order-7").flatMap(TimerStatus::nextRun);
     List<TimerStatus<String>> page = reminders.list("tenant-", "", 100);

@@ -8,11 +8,13 @@ import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.PartitionHold;
 import io.cornerstone.recipes.Partitions;
 import io.cornerstone.recipes.partitions.App;
+import io.cornerstone.recipes.queue.QueueOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -138,6 +140,70 @@ class PartitionPromisesTest {
               });
           scene.pass(3);
           assertThat(scene.events).containsExactly("IllegalArgumentException", "of 1");
+        });
+  }
+
+  private static CoordinatedQueue<String> orders(App app) {
+    QueueOptions options =
+        QueueOptions.DEFAULT.withDeliveriesMax(3).withBackoff(Scene.MINUTE, Scene.MINUTE);
+    return app.coordinator.queue("orders", Codec.UTF8, options);
+  }
+
+  private static Partitions handleInOrder(App app, CoordinatedQueue.Handler<String> handler) {
+    return app.coordinator.partitions(
+        "p", 1, (partition, hold) -> orders(app).handleInOrder(handler));
+  }
+
+  @Test
+  void handleInOrderGoesOnAfterPrepareToClose() {
+    Scene.run(
+        scene -> {
+          var unused = handleInOrder(scene.anna, scene.events::add);
+          scene.pass(5);
+          scene.anna.coordinator.prepareToClose();
+          orders(scene.bert).put("first");
+          orders(scene.bert).put("second");
+          scene.pass(5);
+          assertThat(scene.events).containsExactly("first", "second");
+        });
+  }
+
+  @Test
+  void aMoveResetsTheAttemptsOfAnItemInOrder() {
+    Scene.run(
+        scene -> {
+          Function<App, Partitions> failing =
+              app ->
+                  handleInOrder(
+                      app,
+                      item -> {
+                        scene.events.add(app.name);
+                        throw new IllegalStateException("failed");
+                      });
+          orders(scene.bert).put("item");
+          Partitions first = failing.apply(scene.anna);
+          scene.world.await("two attempts", () -> scene.events.size() == 2);
+          first.close();
+          var unused = failing.apply(scene.bert);
+          scene.pass(300);
+          assertThat(scene.events).containsExactly("anna", "anna", "bert", "bert", "bert");
+        });
+  }
+
+  @Test
+  void anInterruptOfTheHandlersOwnIsNoAttemptInOrder() {
+    Scene.run(
+        scene -> {
+          orders(scene.bert).put("item");
+          var unused =
+              handleInOrder(
+                  scene.anna,
+                  item -> {
+                    scene.events.add(item);
+                    throw new InterruptedException();
+                  });
+          scene.world.await("more calls than attempts", () -> scene.events.size() > 3);
+          assertThat(orders(scene.bert).deadLetters(1)).isEmpty();
         });
   }
 

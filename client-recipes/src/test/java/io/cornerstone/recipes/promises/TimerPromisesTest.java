@@ -2,13 +2,16 @@ package io.cornerstone.recipes.promises;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.CoordinatedTimers;
+import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.TimerStatus;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.partitions.App;
 import io.cornerstone.recipes.queue.QueueOptions;
 import java.io.IOException;
@@ -163,6 +166,29 @@ class TimerPromisesTest {
           scene.pass(3);
           assertThat(scene.events).containsExactly("old #1", "new #1");
           assertThat(timers.get("k")).isEmpty();
+        });
+  }
+
+  @Test
+  void aSetThrowsInAnOutageUnlessItHasWaitedForTheFirstSession() {
+    Scene.run(
+        scene -> {
+          var member = scene.cluster.awaitLeader();
+          member.stop();
+          App app = new App(scene.world, scene.cluster, CoordinatorOptions.DEFAULT, Duration.ZERO);
+          var eager = app.run(() -> timers(app).set("eager", now(scene), ""));
+          var patient =
+              app.run(
+                  () -> {
+                    var session = app.coordinator.sessions().session();
+                    Deadline.never(app.coordinator.client()).await(session);
+                    timers(app).set("patient", now(scene), "");
+                  });
+          scene.pass(60);
+          assertThat(scene.failureOf(eager)).isInstanceOf(EtcdException.class);
+          member.restart();
+          scene.await(patient);
+          assertThat(timers(app).get("patient")).isPresent();
         });
   }
 
