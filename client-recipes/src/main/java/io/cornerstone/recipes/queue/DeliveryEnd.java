@@ -107,6 +107,7 @@ final class DeliveryEnd {
   }
 
   void expectDeletion() {
+    hold.expectDeletion();
     steps.execute(() -> settlement = settlement == null ? new Settlement(Kind.ACK) : settlement);
   }
 
@@ -201,6 +202,9 @@ final class DeliveryEnd {
           if (state == State.OPEN) {
             state = State.SETTLING;
             settlement = next;
+            if (next.kind() == Kind.ACK) {
+              hold.expectDeletion();
+            }
             try {
               start.run();
             } catch (RuntimeException e) { // The client refuses the user's operations.

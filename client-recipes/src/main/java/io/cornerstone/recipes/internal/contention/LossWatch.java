@@ -29,6 +29,9 @@ final class LossWatch implements Registration {
   /** The watcher follows the start after this time, so a shorter hold costs no request. */
   static final Duration WATCH_DELAY = Duration.ofMillis(10);
 
+  /** If the holder is deleting the key at that time, the watcher follows this much later. */
+  private static final Duration DELETION_DELAY = Duration.ofSeconds(1);
+
   /** Receives at most one call, in a step. */
   interface Listener {
     /**
@@ -48,6 +51,7 @@ final class LossWatch implements Registration {
   private final Slot keyWatch = new Slot();
   private final Slot sessionEnd = new Slot();
   private final Slot sessionStates = new Slot();
+  private volatile boolean isDeletionExpected;
 
   private enum State {
     NEW,
@@ -73,9 +77,14 @@ final class LossWatch implements Registration {
             sessionEnd.put(
                 session.onEnded(last -> steps.execute(() -> lose(LossCause.SESSION_ENDED))));
             sessionStates.put(guarantee.follow(() -> steps.execute(this::readKey)));
-            keyWatch.put(steps.schedule(WATCH_DELAY, () -> watch(createRevision + 1)));
+            keyWatch.put(steps.schedule(WATCH_DELAY, this::watchFirst));
           });
     }
+  }
+
+  /** Postpones a watcher that has not begun, since the holder has begun to delete the key. */
+  void expectDeletion() {
+    isDeletionExpected = true;
   }
 
   /** The time for which the key is guaranteed. */
@@ -96,6 +105,14 @@ final class LossWatch implements Registration {
     keyWatch.close();
     sessionEnd.close();
     sessionStates.close();
+  }
+
+  private void watchFirst() {
+    if (isDeletionExpected) {
+      keyWatch.put(steps.schedule(DELETION_DELAY, () -> watch(createRevision + 1)));
+    } else {
+      watch(createRevision + 1);
+    }
   }
 
   private void watch(long from) {

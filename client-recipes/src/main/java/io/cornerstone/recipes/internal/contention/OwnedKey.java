@@ -149,6 +149,14 @@ public class OwnedKey extends AbstractHold {
     return Optional.ofNullable(state().loss());
   }
 
+  /**
+   * Announces that a transaction of the caller is about to delete the key. That saves starting a
+   * watcher. If the key stays, a loss can be reported up to a second late.
+   */
+  public final void expectDeletion() {
+    watch.expectDeletion();
+  }
+
   final boolean hasEnded() {
     return !(state() instanceof Held) || session.state().isFinal();
   }
