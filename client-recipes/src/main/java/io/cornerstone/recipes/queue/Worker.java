@@ -9,7 +9,6 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.context.LogContext;
-import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.work.Attempts;
@@ -20,6 +19,7 @@ import io.cornerstone.recipes.internal.work.Task;
 import io.cornerstone.recipes.internal.work.Tasks;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
+import io.cornerstone.recipes.internal.work.WorkerSeries;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import java.time.Duration;
 import java.util.List;
@@ -92,6 +92,9 @@ public final class Worker<T> implements AutoCloseable {
         new Lanes<>(
             queue.sessions(),
             concurrency,
+            handler instanceof WorkerSeries.Member member
+                ? member.series()
+                : new WorkerSeries(concurrency),
             () -> queue.takeFor(takes),
             item -> new Handling((TakenItem<T>) item),
             hung,
@@ -110,12 +113,13 @@ public final class Worker<T> implements AutoCloseable {
   /**
    * Starts a worker.
    *
-   * @param concurrency the maximum number of items that are handled at the same time; positive
+   * @param concurrency the maximum number of items that are handled at the same time; from 1 to a
+   *     million
    * @param executor runs the handler
    */
   public static <T> Worker<T> start(
       WorkQueue<T> queue, int concurrency, Executor executor, Handler<T> handler) {
-    Arguments.requirePositive(concurrency, "concurrency");
+    Lanes.requireConcurrency(concurrency);
     Worker<T> worker = new Worker<>(queue, concurrency, executor, handler);
     worker.lanes.start();
     return worker;

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -33,6 +34,9 @@ public final class Lanes<I> {
   /** A lane pauses for this time after the cluster has refused its request for an item. */
   private static final Duration REFUSAL_PAUSE = Duration.ofSeconds(5);
 
+  /** Each lane takes memory from the start, so a larger number could exhaust the heap. */
+  private static final int CONCURRENCY_MAX = 1_000_000;
+
   private final SessionKeeper sessions;
   private final Supplier<CompletableFuture<I>> take;
   private final Function<I, Handling> handlings;
@@ -40,6 +44,8 @@ public final class Lanes<I> {
   private final Logger log;
   private final List<Lane> lanes;
   private final SerialExecutor steps;
+  private final WorkerSeries series;
+  private final CompletableFuture<Void> allEnded;
 
   /** {@link #close} sets this at once, so that no handler starts before its step has run. */
   private volatile boolean isClosed;
@@ -48,6 +54,7 @@ public final class Lanes<I> {
    * The states of a lane.
    *
    * <pre>
+   * WAITING  a permit of the series, or close   (next)
    * TAKING   an item                            BUSY
    *          a refusal                          PAUSING
    *          cancelled                          (next)
@@ -58,6 +65,7 @@ public final class Lanes<I> {
    * <p>(next) is ENDED if the worker or the queue is closed, and otherwise TAKING.
    */
   private enum State {
+    WAITING,
     TAKING,
     BUSY,
     PAUSING,
@@ -89,6 +97,7 @@ public final class Lanes<I> {
   public Lanes(
       SessionKeeper sessions,
       int count,
+      WorkerSeries series,
       Supplier<CompletableFuture<I>> take,
       Function<I, Handling> handlings,
       HungHandlers hung,
@@ -99,17 +108,30 @@ public final class Lanes<I> {
     this.handlings = handlings;
     this.log = log;
     this.steps = new SerialExecutor(Environment.of(sessions.client()));
+    this.series = series;
     this.lanes = Stream.generate(Lane::new).limit(count).toList();
+    this.allEnded =
+        ParkingFuture.allOf(
+            lanes.stream().map(lane -> lane.ended).toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Returns a concurrency that a worker accepts, or throws {@link IllegalArgumentException}. */
+  @CanIgnoreReturnValue
+  public static int requireConcurrency(int concurrency) {
+    Arguments.requirePositive(concurrency, "concurrency");
+    return Arguments.requireInRange(concurrency, 1, CONCURRENCY_MAX, "concurrency");
   }
 
   public void start() {
+    series.add(this);
     steps.execute(
         () -> {
-          lanes.forEach(Lane::next);
+          lanes.forEach(Lane::begin);
           Registration keeperEnd = sessions.onEnded(this::close);
           steps.whenDone(
-              allEnded(),
+              allEnded,
               () -> {
+                series.remove(this);
                 keeperEnd.close();
                 hung.close();
               });
@@ -121,31 +143,42 @@ public final class Lanes<I> {
   public CompletableFuture<Void> close() {
     isClosed = true;
     steps.execute(() -> lanes.forEach(Lane::stopWaiting));
-    return allEnded();
+    return allEnded;
   }
 
   public long notEnded() {
     return lanes.stream().filter(lane -> !lane.ended.isDone()).count();
   }
 
-  private CompletableFuture<Void> allEnded() {
-    return ParkingFuture.allOf(
-        lanes.stream().map(lane -> lane.ended).toArray(CompletableFuture<?>[]::new));
-  }
-
   /** Handles one item at a time. */
   private final class Lane {
     private final CompletableFuture<Void> ended = new ParkingFuture<>();
 
-    private State state = State.TAKING;
+    private State state = State.WAITING;
+    private boolean hasPermit;
 
-    /** Closing this ends the wait for an item, or for the end of a pause. */
+    /** Closing this ends the wait for a permit, for an item, or for the end of a pause. */
     private Registration wait = () -> {};
 
     private @Nullable Handling current; // It is null unless the lane is BUSY.
     private @Nullable CompletableFuture<I> requested; // The next item, while the lane is BUSY.
     private final Slot following = new Slot();
     private final Slot running = new Slot();
+
+    void begin() {
+      CompletableFuture<Void> permit = series.acquire();
+      if (permit.isDone()) {
+        permitted();
+      } else {
+        wait = () -> permit.cancel(false);
+        steps.whenDone(permit, granted -> permitted(), cancelled -> next());
+      }
+    }
+
+    private void permitted() {
+      hasPermit = true;
+      next();
+    }
 
     void stopWaiting() {
       wait.close();
@@ -189,6 +222,9 @@ public final class Lanes<I> {
 
     private void end() {
       state = State.ENDED;
+      if (hasPermit) {
+        steps.deliver(series::release);
+      }
       steps.deliver(() -> ended.complete(null));
     }
 

@@ -12,7 +12,6 @@ import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.coordinator.internal.timers.ClaimedTimer.Next;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
-import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.work.Attempts;
 import io.cornerstone.recipes.internal.work.HungHandlers;
@@ -22,6 +21,7 @@ import io.cornerstone.recipes.internal.work.Task;
 import io.cornerstone.recipes.internal.work.Tasks;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
+import io.cornerstone.recipes.internal.work.WorkerSeries;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.ItemFailure;
@@ -85,13 +85,20 @@ public final class TimerWorker {
             options.timeout().isPresent(),
             () -> queue.counts().thenApply(QueueCounts::waiting));
     this.lanes =
-        new Lanes<>(context.sessions(), concurrency, queue::take, Handling::new, hung, LOG);
+        new Lanes<>(
+            context.sessions(),
+            concurrency,
+            new WorkerSeries(concurrency),
+            queue::take,
+            Handling::new,
+            hung,
+            LOG);
   }
 
   /** Starts a worker. Closing the result stops the worker, and waits for its handlers. */
   public static Registration start(
       Context context, TimerKeys keys, QueueOptions options, int concurrency, Handler handler) {
-    Arguments.requirePositive(concurrency, "concurrency");
+    Lanes.requireConcurrency(concurrency);
     context.lifecycle().requireOpen();
     TimerWorker worker = new TimerWorker(context, keys, options, concurrency, handler);
     worker.clocks.start();

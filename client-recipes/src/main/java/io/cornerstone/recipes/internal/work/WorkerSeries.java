@@ -1,0 +1,82 @@
+package io.cornerstone.recipes.internal.work;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.environment.ParkingFuture;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Workers that follow one another and share one concurrency, such as those of a listener that is
+ * paused and resumed. A handler can outlast the closing of its worker. So a {@linkplain Lanes lane}
+ * needs a permit of the series before it takes an item, and keeps that permit until it ends.
+ * Thread-safe.
+ */
+public final class WorkerSeries {
+  @GuardedBy("this")
+  private int free;
+
+  @GuardedBy("this")
+  private final Set<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
+
+  @GuardedBy("this")
+  private final Set<Lanes<?>> unfinished = new LinkedHashSet<>();
+
+  /** A handler whose workers form a series. The public API of a queue has no such parameter. */
+  public interface Member {
+    WorkerSeries series();
+  }
+
+  public WorkerSeries(int concurrency) {
+    this.free = concurrency;
+  }
+
+  /** Returns the lanes of the workers that have not ended, whether they are closed or not. */
+  public synchronized List<Lanes<?>> unfinished() {
+    return List.copyOf(unfinished);
+  }
+
+  synchronized void add(Lanes<?> worker) {
+    unfinished.add(worker);
+  }
+
+  synchronized void remove(Lanes<?> worker) {
+    unfinished.remove(worker);
+  }
+
+  /** Completes when the caller has a permit. Cancelling the result ends the wait. */
+  synchronized CompletableFuture<Void> acquire() {
+    if (free > 0) {
+      free--;
+      return ParkingFuture.completedFuture(null);
+    }
+    CompletableFuture<Void> permit = new ParkingFuture<>();
+    waiting.add(permit);
+    var unused = permit.whenComplete((granted, cancelled) -> forget(permit));
+    return permit;
+  }
+
+  /** Passes a permit to the lane that has waited longest, or keeps it for a later one. */
+  void release() {
+    CompletableFuture<Void> next;
+    do {
+      next = nextOrKeep();
+    } while (next != null && !next.complete(null));
+  }
+
+  private synchronized @Nullable CompletableFuture<Void> nextOrKeep() {
+    if (waiting.isEmpty()) {
+      free++;
+      return null;
+    }
+    CompletableFuture<Void> first = waiting.iterator().next();
+    waiting.remove(first);
+    return first;
+  }
+
+  private synchronized void forget(CompletableFuture<Void> permit) {
+    waiting.remove(permit);
+  }
+}

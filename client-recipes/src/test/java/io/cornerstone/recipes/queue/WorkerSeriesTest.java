@@ -1,0 +1,84 @@
+package io.cornerstone.recipes.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.internal.work.WorkerSeries;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Workers of a series share their concurrency, and take no item for which they have no room. */
+class WorkerSeriesTest {
+  private static final int CONCURRENCY = 2;
+
+  private final WorkerSeries series = new WorkerSeries(CONCURRENCY);
+
+  /** The handlers that have an item. Each lasts until the test runs it. */
+  private final Queue<Runnable> calls = new ArrayDeque<>();
+
+  private record Handler(WorkerSeries series)
+      implements Worker.Handler<String>, WorkerSeries.Member {
+    @Override
+    public List<Op> handle(Delivery<String> item) {
+      return List.of();
+    }
+  }
+
+  private Worker<String> start(QueueRig rig) {
+    Worker<String> worker = Worker.start(rig.queue, CONCURRENCY, calls::add, new Handler(series));
+    rig.settle();
+    return worker;
+  }
+
+  private static void put(QueueRig rig, int items) {
+    for (int i = 0; i < items; i++) {
+      rig.await(rig.queue.put("item"));
+    }
+  }
+
+  @Test
+  void aNewWorkerGetsEachLaneWhenAnEarlierWorkerHasLeftIt() {
+    QueueRig.run(
+        rig -> {
+          put(rig, 1);
+          CompletableFuture<Void> firstEnd = start(rig).closeAsync();
+          put(rig, 5);
+
+          start(rig);
+          assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(4, 2, 0, 0));
+
+          calls.remove().run();
+          rig.settle();
+          assertThat(firstEnd).isCompleted();
+          assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(3, 2, 0, 0));
+          assertThat(calls).hasSize(CONCURRENCY);
+        });
+  }
+
+  @Test
+  void workersThatOnlyWaitedEndAtOnceAndLeaveNothingBehind() {
+    QueueRig.run(
+        rig -> {
+          put(rig, 9);
+          start(rig).closeAsync();
+          for (int i = 0; i < 5; i++) {
+            rig.await(start(rig).closeAsync());
+          }
+          rig.settle();
+          assertThat(series.unfinished()).hasSize(1);
+          assertThat(calls).hasSize(CONCURRENCY);
+
+          calls.remove().run();
+          calls.remove().run();
+          rig.settle();
+          assertThat(series.unfinished()).isEmpty();
+          assertThat(calls).isEmpty();
+
+          start(rig);
+          assertThat(calls).hasSize(CONCURRENCY);
+        });
+  }
+}
