@@ -213,7 +213,10 @@ public final class CoordinatedQueue<T> {
     Worker<T> worker = Worker.start(own, concurrency, tasks, handler);
     return context
         .lifecycle()
-        .addWork(() -> worker.closeAsync().thenRun(own::closeAsync), tasks::includesCaller);
+        .addWorker(
+            options.prefetch() > 0 ? worker::closeAsync : () -> {},
+            () -> worker.closeAsync().thenRun(own::closeAsync),
+            tasks::includesCaller);
   }
 
   /**

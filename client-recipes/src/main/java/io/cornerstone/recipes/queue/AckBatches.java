@@ -2,6 +2,8 @@ package io.cornerstone.recipes.queue;
 
 import com.google.common.collect.Lists;
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.ParkingFuture;
@@ -9,6 +11,7 @@ import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.internal.plumbing.Outcome;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.session.Session;
 import java.util.ArrayList;
@@ -17,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
 
 /** Acknowledges the deliveries of each session in batches. */
 final class AckBatches {
@@ -47,34 +49,37 @@ final class AckBatches {
     endings.forEach(
         one ->
             bySession.computeIfAbsent(one.delivery().session(), key -> new ArrayList<>()).add(one));
-    for (List<Ending> all : bySession.values()) {
-      for (List<Ending> batch : Lists.partition(all, Claims.BATCH_MAX)) {
-        Txn txn =
-            batch
-                .get(0)
-                .delivery()
-                .session()
-                .client()
-                .txn()
-                .then(batch.stream().map(Ending::op).toList());
-        send(txn, batch, TxnResult::nested);
-      }
-    }
+    bySession.forEach(
+        (session, all) ->
+            Lists.partition(all, Claims.BATCH_MAX).forEach(one -> send(session, one)));
   }
 
-  /** Sends the transaction of deliveries of one session; {@code part} finds the result of each. */
-  static void send(Txn txn, List<Ending> endings, BiFunction<TxnResult, Integer, TxnResult> part) {
-    Session session = endings.get(0).delivery().session();
+  private static void send(Session session, List<Ending> batch) {
+    Op.Nested txn = new Op.Nested(List.of(), batch.stream().map(Ending::op).toList(), List.of());
     var unused =
-        Retry.outcome(session.client(), txn::commit, failure -> session.state().isFinal())
+        commit(session, txn)
             .thenAccept(
                 outcome -> {
-                  for (int i = 0; i < endings.size(); i++) {
+                  for (int i = 0; i < batch.size(); i++) {
                     int index = i;
-                    Ending ending = endings.get(i);
-                    ending.delivery().ended(ending, outcome, answer -> part.apply(answer, index));
+                    Ending ending = batch.get(i);
+                    ending.delivery().ended(ending, outcome, answer -> part(answer, index));
                   }
                 });
+  }
+
+  /** Sends a transaction that ends deliveries, until it has an answer or the session has ended. */
+  static CompletableFuture<Outcome<TxnResult>> commit(Session session, Op.Nested ending) {
+    Client client = session.client();
+    Txn txn =
+        client.txn().when(ending.compares()).then(ending.then()).otherwise(ending.otherwise());
+    return Retry.outcome(client, txn::commit, failure -> session.state().isFinal());
+  }
+
+  /** Returns the result of one delivery of a batch, with the header that a nested one can lack. */
+  static TxnResult part(TxnResult batch, int index) {
+    TxnResult own = batch.nested(index);
+    return new TxnResult(batch.header(), own.succeeded(), own.results());
   }
 
   /**

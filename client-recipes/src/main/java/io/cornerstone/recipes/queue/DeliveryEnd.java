@@ -9,7 +9,6 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
-import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
@@ -26,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,9 +111,15 @@ final class DeliveryEnd {
     steps.execute(() -> settlement = settlement == null ? new Settlement(Kind.ACK) : settlement);
   }
 
-  CompletableFuture<Void> ack(List<Op> ops) {
+  /** The results of a handler keep a transaction, and so a revision, of their own. */
+  CompletableFuture<Void> ack(List<Op> results) {
+    List<Op> ops = Stream.concat(results.stream(), item.ackOps().stream()).toList();
     Settlement next = new Settlement(Kind.ACK);
-    begin(next, () -> settle(ops, next), before -> joinAck(before, next));
+    Runnable start =
+        results.isEmpty()
+            ? () -> await(commitAck(guarded(ops)), new Ending(this, ops, next))
+            : () -> settle(ops, next);
+    begin(next, start, before -> joinAck(before, next));
     return next.done().thenAccept(done -> {});
   }
 
@@ -222,16 +228,27 @@ final class DeliveryEnd {
 
   /** The transaction that runs these operations if the item is still taken. */
   Op.Nested guarded(List<Op> ops) {
-    return new Op.Nested(item.compares(), ops, List.of(readBody()));
+    return new Op.Nested(List.of(), ops, List.of(readBody())).guardedBy(item);
   }
 
   private Op readBody() {
     return Op.get(spec.layout().body(item.itemId()), GetOptions.DEFAULT.withKeysOnly());
   }
 
+  /** Sends an acknowledgement without operations of the user. It may share a request. */
+  CompletableFuture<Outcome<TxnResult>> commitAck(Op.Nested txn) {
+    return spec.options().prefetch() > 0
+        ? spec.acks().commit(session(), txn)
+        : AckBatches.commit(session(), txn);
+  }
+
   private void settle(List<Op> ops, Settlement next, Op... ifLost) {
-    Txn txn = item.client().txn().guardedBy(item).then(ops).otherwise(readBody()).otherwise(ifLost);
-    AckBatches.send(txn, List.of(new Ending(this, ops, next)), (answer, index) -> answer);
+    Op.Nested txn = guarded(ops).otherwise(ifLost);
+    await(AckBatches.commit(session(), txn), new Ending(this, ops, next));
+  }
+
+  private void await(CompletableFuture<Outcome<TxnResult>> request, Ending ending) {
+    var unused = request.thenAccept(outcome -> ended(ending, outcome, answer -> answer));
   }
 
   /** Takes the outcome of a transaction; {@code part} finds the result of this delivery. */

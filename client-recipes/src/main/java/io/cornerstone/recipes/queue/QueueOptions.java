@@ -9,18 +9,20 @@ import java.util.Optional;
 
 /**
  * Options of a {@link WorkQueue}. The cluster does not store them, so all processes must use the
- * same, except for the back-off and the timeout. Immutable; start from {@link #DEFAULT}.
+ * same, except for the back-off, the timeout and the prefetch. Immutable; start from {@link
+ * #DEFAULT}.
  */
 public final class QueueOptions {
   /**
-   * No limit on the number of items, ten deliveries, no timeout, no visibility timeout, and a
-   * back-off from one second to five minutes.
+   * No limit on the number of items, ten deliveries, no timeout, no visibility timeout, no
+   * prefetch, and a back-off from one second to five minutes.
    */
   public static final QueueOptions DEFAULT =
       new QueueOptions(
-          0, 10, Duration.ZERO, Duration.ofSeconds(1), Duration.ofMinutes(5), Optional.empty());
+          0, 10, Duration.ZERO, Duration.ofSeconds(1), Duration.ofMinutes(5), Optional.empty(), 0);
 
   private static final Duration BACKOFF_LIMIT = Duration.ofDays(365);
+  private static final int PREFETCH_MAX = 1_000;
 
   private final long capacity;
   private final int deliveriesMax;
@@ -28,6 +30,7 @@ public final class QueueOptions {
   private final Duration backoffFirst;
   private final Duration backoffMax;
   private final Optional<Duration> timeout;
+  private final int prefetch;
 
   private QueueOptions(
       long capacity,
@@ -35,13 +38,25 @@ public final class QueueOptions {
       Duration visibilityTimeout,
       Duration backoffFirst,
       Duration backoffMax,
-      Optional<Duration> timeout) {
+      Optional<Duration> timeout,
+      int prefetch) {
+    if (prefetch > 0 && !visibilityTimeout.isZero()) {
+      throw new IllegalArgumentException(
+          "a prefetch cannot be combined with a visibility timeout, which would run while an item"
+              + " waits for a handler; limit a handler with withTimeout instead");
+    }
+    if (prefetch > 0 && deliveriesMax == 1) {
+      throw new IllegalArgumentException(
+          "a prefetch needs at least two deliveries, or a crash would make dead letters of all"
+              + " items that wait for a handler");
+    }
     this.capacity = capacity;
     this.deliveriesMax = deliveriesMax;
     this.visibilityTimeout = visibilityTimeout;
     this.backoffFirst = backoffFirst;
     this.backoffMax = backoffMax;
     this.timeout = timeout;
+    this.prefetch = prefetch;
   }
 
   /**
@@ -53,18 +68,18 @@ public final class QueueOptions {
   public QueueOptions withCapacity(long capacity) {
     Arguments.requireNotNegative(capacity, "capacity");
     return new QueueOptions(
-        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, timeout);
+        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, timeout, prefetch);
   }
 
   /**
    * Sets the number of deliveries after which an item becomes a dead letter. 0 means no limit.
    *
-   * @throws IllegalArgumentException if the number is negative
+   * @throws IllegalArgumentException if the number is negative, or is 1 with a prefetch
    */
   public QueueOptions withDeliveriesMax(int deliveriesMax) {
     Arguments.requireNotNegative(deliveriesMax, "deliveriesMax");
     return new QueueOptions(
-        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, timeout);
+        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, timeout, prefetch);
   }
 
   /**
@@ -82,7 +97,7 @@ public final class QueueOptions {
   public QueueOptions withTimeout(Duration timeout) {
     Optional<Duration> limit = Optional.of(Arguments.requireTimeout(timeout));
     return new QueueOptions(
-        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, limit);
+        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, limit, prefetch);
   }
 
   /**
@@ -91,12 +106,12 @@ public final class QueueOptions {
    * session ends. Unlike {@link #withTimeout}, this returns the item even if its handler still
    * runs.
    *
-   * @throws IllegalArgumentException if the time is negative
+   * @throws IllegalArgumentException if the time is negative, or is positive with a prefetch
    */
   public QueueOptions withVisibilityTimeout(Duration visibilityTimeout) {
     Arguments.requireNotNegative(visibilityTimeout, "visibilityTimeout");
     return new QueueOptions(
-        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, timeout);
+        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, timeout, prefetch);
   }
 
   /**
@@ -119,7 +134,35 @@ public final class QueueOptions {
               + ", max="
               + Durations.text(max));
     }
-    return new QueueOptions(capacity, deliveriesMax, visibilityTimeout, first, max, timeout);
+    return new QueueOptions(
+        capacity, deliveriesMax, visibilityTimeout, first, max, timeout, prefetch);
+  }
+
+  /**
+   * Lets a worker of items or timers take up to this many more than it has handlers, and send their
+   * acknowledgements together. That speeds up a backlog if the handlers need only a few
+   * milliseconds. The default is 0.
+   *
+   * <p>A worker takes ahead only while its handlers are quick. An item that has found no handler
+   * within a second returns to the queue, as it does at a close, and that delivery does not count.
+   * The {@linkplain #withTimeout timeout} begins with the handler. The prefetch has these costs:
+   *
+   * <ul>
+   *   <li>Items can start out of order, even with one handler. {@code handleInOrder} takes nothing
+   *       ahead.
+   *   <li>An item that waits is taken, so it cannot be cancelled. A timer can still start within
+   *       that second after its {@code cancel} or {@code set}, and the new state then wins.
+   *   <li>A crash counts a delivery for each taken item, so it can make a dead letter of one that
+   *       waited for its last delivery. Runs whose end was not stored yet are repeated.
+   * </ul>
+   *
+   * @throws IllegalArgumentException unless the number is from 0 to 1,000; and if it is positive
+   *     with a visibility timeout, or with a single delivery
+   */
+  public QueueOptions withPrefetch(int prefetch) {
+    Arguments.requireInRange(prefetch, 0, PREFETCH_MAX, "prefetch");
+    return new QueueOptions(
+        capacity, deliveriesMax, visibilityTimeout, backoffFirst, backoffMax, timeout, prefetch);
   }
 
   /** The number of items at which puts wait; 0 for no limit. */
@@ -150,5 +193,10 @@ public final class QueueOptions {
   /** The longest delay after a failed delivery, without jitter. */
   public Duration backoffMax() {
     return backoffMax;
+  }
+
+  /** How many more items than it has handlers a worker may take. */
+  public int prefetch() {
+    return prefetch;
   }
 }

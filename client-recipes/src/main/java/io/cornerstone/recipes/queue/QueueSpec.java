@@ -24,6 +24,7 @@ record QueueSpec<T>(
     InstantSource clock,
     RecentRevision recent,
     Attempts attempts,
+    SharedAcks acks,
     AtomicReference<Runnable> onFailure) {
   /** Longer delays saturate, so that their end fits into a key. */
   private static final long DELAY_MILLIS_MAX = Long.MAX_VALUE / 2;
@@ -36,6 +37,7 @@ record QueueSpec<T>(
         clock,
         new RecentRevision(clock),
         Attempts.upTo(options.deliveriesMax(), PermanentFailureException.class),
+        new SharedAcks(),
         new AtomicReference<>(() -> {}));
   }
 

@@ -7,6 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
@@ -18,6 +19,7 @@ import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.WorkGroup;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Outcome;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.work.QueueHold;
 import io.cornerstone.recipes.session.Session;
@@ -215,9 +217,9 @@ final class TakenItem<T> extends AbstractHold
 
   @Override
   public CompletableFuture<Void> ack(List<Op> results) {
-    List<Op> all = Stream.concat(List.copyOf(results).stream(), ackOps().stream()).toList();
+    List<Op> copy = List.copyOf(results);
     work.detachCaller();
-    return end.ack(all);
+    return end.ack(copy);
   }
 
   @Override
@@ -282,6 +284,11 @@ final class TakenItem<T> extends AbstractHold
   @Override
   public void expectDeletion() {
     end.expectDeletion();
+  }
+
+  @Override
+  public CompletableFuture<Outcome<TxnResult>> commitEnd(Op.Nested txn) {
+    return end.commitAck(txn);
   }
 
   @Override

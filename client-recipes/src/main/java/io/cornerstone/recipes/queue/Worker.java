@@ -92,6 +92,7 @@ public final class Worker<T> implements AutoCloseable {
         new Lanes<>(
             queue.sessions(),
             concurrency,
+            queue.spec().options().prefetch(),
             handler instanceof WorkerSeries.Member member
                 ? member.series()
                 : new WorkerSeries(concurrency),

@@ -22,7 +22,8 @@
  * 5. Worker runs the handler in its Lanes, with a TakenItem. DeliveryEnd then ends the delivery in
  *    one transaction, its Settlement: with the handler's writes, or as a GiveBack, which returns the
  *    item to the queue or makes it a dead letter, and stores its error. Replay returns dead letters
- *    in batches.
+ *    in batches. With a prefetch, LaneRule lets further lanes take items ahead, and SharedAcks puts
+ *    several acknowledgements into one request.
  *
  * The ranges of step 2 are in the package internal.scan, and step 4 is in internal.line.
  *

@@ -7,7 +7,9 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.CoordinatedService;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.prefetch.Prefetch;
 import io.cornerstone.recipes.queue.QueueCounts;
+import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
@@ -19,14 +21,23 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Instances close in order and start at random moments while all recipes work. */
 class DeploymentSimulationTest {
 
+  private static final int SEEDS = Boolean.getBoolean("cornerstone.long") ? 30 : 2;
+
   @Test
   void aDeploymentLosesNothing() {
-    Simulation.run(
-        Boolean.getBoolean("cornerstone.long") ? 30 : 2, world -> new Deployment(world).run(300));
+    Simulation.run(SEEDS, world -> new Deployment(world, Prefetch.NONE).run(300));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ALL", "MIXED"})
+  void aDeploymentLosesNothingWithAPrefetch(Prefetch prefetch) {
+    Simulation.run(SEEDS, world -> new Deployment(world, prefetch).run(300));
   }
 
   @Test
@@ -36,7 +47,7 @@ class DeploymentSimulationTest {
       Simulation.run(
           1,
           world -> {
-            Deployment deployment = new Deployment(world);
+            Deployment deployment = new Deployment(world, Prefetch.NONE);
             deployment.run(50);
             run.add(List.of(deployment.ledger.orders, deployment.ledger.calls, world.elapsed()));
           });
@@ -48,6 +59,7 @@ class DeploymentSimulationTest {
     final World world;
     final SimulatedCluster cluster;
     final Coordinator consumer;
+    final Prefetch prefetch;
     final Shop.Ledger ledger = new Shop.Ledger();
     final Map<String, Shop> all = new HashMap<>();
     final List<Shop> running = new ArrayList<>();
@@ -55,7 +67,8 @@ class DeploymentSimulationTest {
 
     Duration lastLed = Duration.ZERO; // Or when there was no candidate.
 
-    Deployment(World world) {
+    Deployment(World world, Prefetch prefetch) {
+      this.prefetch = prefetch;
       this.world = world;
       this.cluster = world.cluster(1);
       this.consumer = Coordinator.of(cluster.newClient());
@@ -102,7 +115,12 @@ class DeploymentSimulationTest {
     }
 
     private void start() {
-      Shop shop = new Shop(world, cluster, "shop-" + all.size(), ledger);
+      // A prefetch needs two deliveries. The ledger shows that none is used up.
+      QueueOptions photos =
+          prefetch == Prefetch.NONE
+              ? Shop.ONCE
+              : prefetch.of(all.size(), QueueOptions.DEFAULT.withDeliveriesMax(2));
+      Shop shop = new Shop(world, cluster, "shop-" + all.size(), ledger, photos);
       all.put(shop.name(), shop);
       running.add(shop);
     }

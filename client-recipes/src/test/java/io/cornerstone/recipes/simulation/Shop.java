@@ -4,11 +4,13 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
+import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
@@ -41,6 +43,7 @@ final class Shop {
 
   private final World world;
   private final Ledger ledger;
+  private final QueueOptions photos;
   private final SimulatedProcess process;
   private final Coordinator coordinator;
   private final CompletableFuture<Void> started = new CompletableFuture<>();
@@ -49,7 +52,8 @@ final class Shop {
     void run() throws Exception;
   }
 
-  Shop(World world, SimulatedCluster cluster, String name, Ledger ledger) {
+  Shop(World world, SimulatedCluster cluster, String name, Ledger ledger, QueueOptions photos) {
+    this.photos = photos;
     this.world = world;
     this.ledger = ledger;
     this.process = world.process(name);
@@ -74,7 +78,7 @@ final class Shop {
           work(4_000);
           ledger.reports++;
         });
-    coordinator.queue("photos", Codec.DECIMAL, ONCE).onItem(2, this::handlePhoto);
+    coordinator.queue("photos", Codec.DECIMAL, photos).startWorker(2, this::handlePhoto);
     coordinator.service("shop", Codec.UTF8).register(name());
     started.complete(null);
   }
@@ -99,11 +103,15 @@ final class Shop {
     }
   }
 
-  private void handlePhoto(long photo) throws Exception {
+  private List<Op> handlePhoto(Delivery<Long> photo) throws Exception {
+    if (photo.deliveries() > 1) {
+      ledger.faults.add("a delivery of photo " + photo.payload() + " was used up");
+    }
     coordinator.semaphore("converters", 2).run(WAIT, permit -> work(4_000));
     coordinator.config("quality", Codec.DECIMAL, 1L).get(); // Closing refuses a lookup.
     coordinator.readWriteLock("album").write().run(WAIT, hold -> work(50));
-    ledger.photos.add(photo);
+    ledger.photos.add(photo.payload());
+    return List.of();
   }
 
   /** Most work is short, and some outlasts the grace of a close. */

@@ -7,7 +7,11 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.CoordinatorOptions;
+import io.cornerstone.recipes.prefetch.Prefetch;
 import io.cornerstone.recipes.queue.QueueCounts;
+import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
@@ -16,10 +20,14 @@ import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Workers share a queue while they fail: the result of each item is written exactly once. */
 class WorkQueueSimulationTest {
@@ -60,6 +68,53 @@ class WorkQueueSimulationTest {
         .allMatch(result -> result.version() == 1)
         .extracting(result -> result.key().utf8())
         .containsAll(stored);
+  }
+
+  /** Every other item has a result, so shared acknowledgements and single ones mix. */
+  @ParameterizedTest
+  @EnumSource(names = {"ALL", "MIXED"})
+  void workersWithAPrefetchLoseNoItem(Prefetch prefetch) {
+    Simulation.run(
+        Boolean.getBoolean("cornerstone.long") ? 30 : 2, world -> runWorkers(world, prefetch));
+  }
+
+  private static void runWorkers(World world, Prefetch prefetch) {
+    SimulatedCluster cluster = world.cluster(3);
+    Set<Long> handled = new HashSet<>();
+    for (int i = 0; i < 2; i++) {
+      QueueOptions options = prefetch.of(i, QueueOptions.DEFAULT.withDeliveriesMax(0));
+      world.process(
+          "worker" + i, process -> startWorker(process.connect(cluster), options, handled));
+    }
+    Client client = cluster.newClient();
+    WorkQueue<String> queue = open(client);
+    List<Long> stored = new ArrayList<>();
+    world.randomFaults();
+    for (long i = 0; i < 10 * ITEMS; i++) {
+      long item = i;
+      var unused = queue.put("" + item).thenRun(() -> stored.add(item));
+      world.advance(Duration.ofSeconds(i % 10 == 9 ? 1 : 0));
+    }
+    world.heal();
+    world.advance(Duration.ofSeconds(60));
+    assertThat(world.await(queue.counts())).isEqualTo(new QueueCounts(0, 0, 0, 0));
+    assertThat(handled).containsAll(stored).hasSizeGreaterThan(5 * ITEMS);
+    assertThat(results(world, client))
+        .allMatch(result -> result.version() == 1)
+        .hasSize((int) handled.stream().filter(item -> item % 2 == 0).count());
+  }
+
+  private static void startWorker(Client client, QueueOptions options, Set<Long> handled) {
+    Coordinator.of(client, CoordinatorOptions.DEFAULT.withSessionTtl(Duration.ofSeconds(5)))
+        .queue("jobs", Codec.DECIMAL, options)
+        .startWorker(
+            2,
+            item -> {
+              handled.add(item.payload());
+              return item.payload() % 2 == 0
+                  ? List.of(Op.put("results/" + item.payload(), "done"))
+                  : List.of();
+            });
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.TimerRun;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
+import io.cornerstone.recipes.prefetch.Prefetch;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.schedule.Instance;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
@@ -25,6 +26,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Timers are set, cancelled and run through deployments, kills, pauses and outages. */
 class TimerFaultsSimulationTest {
@@ -39,10 +42,20 @@ class TimerFaultsSimulationTest {
 
   @Test
   void theGuaranteesHold() {
+    run(Prefetch.NONE);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"ALL", "MIXED"})
+  void theGuaranteesHoldWithAPrefetch(Prefetch prefetch) {
+    run(prefetch);
+  }
+
+  private static void run(Prefetch prefetch) {
     Simulation.run(
         SEEDS,
         world -> {
-          Fleet fleet = new Fleet(world);
+          Fleet fleet = new Fleet(world, prefetch);
           fleet.suffer(SEEDS == 2 ? 120 : 300);
           fleet.settleAndCheck();
         });
@@ -51,12 +64,14 @@ class TimerFaultsSimulationTest {
   private static final class Fleet {
     final World world;
     final SimulatedCluster cluster;
+    final Prefetch prefetch;
     final TimerLedger ledger = new TimerLedger();
     final List<Instance> running = new ArrayList<>();
     int count;
     boolean isCalm;
 
-    Fleet(World world) {
+    Fleet(World world, Prefetch prefetch) {
+      this.prefetch = prefetch;
       this.world = world;
       this.cluster = world.cluster(3);
     }
@@ -81,7 +96,7 @@ class TimerFaultsSimulationTest {
       }
       instance
           .coordinator()
-          .timers(NAME, Codec.UTF8, ENDLESS)
+          .timers(NAME, Codec.UTF8, prefetch.of(count, ENDLESS))
           .onDue(2, timer -> handle(instance, timer));
       running.add(instance);
       return instance;

@@ -225,6 +225,25 @@ public final class Lifecycle {
   }
 
   /**
+   * As {@link #addWork}, for a worker of items or timers.
+   *
+   * @param returnWaiting runs {@linkplain #whenClosing when the closing is announced}, since no
+   *     item that was taken ahead can start then
+   */
+  public Registration addWorker(
+      Runnable returnWaiting,
+      Supplier<? extends CompletableFuture<?>> closer,
+      BooleanSupplier includesCaller) {
+    Registration announcement = whenClosing(returnWaiting);
+    return addWork(
+        () -> {
+          announcement.close();
+          return closer.get();
+        },
+        includesCaller);
+  }
+
+  /**
    * As {@link #addWork}, for a leader or the owner of partitions, whose work lasts until it is told
    * to stop.
    */

@@ -44,6 +44,13 @@ public sealed interface Outcome<T> {
     }
   }
 
+  /** Returns the outcome as it is after an earlier attempt that may have taken effect. */
+  default Outcome<T> after(IndeterminateException earlier) {
+    return this instanceof Answered<T> answered
+        ? new Answered<>(answered.response(), earlier)
+        : new Unknown<>(((Failed<T>) this).cause(), earlier);
+  }
+
   /** A future with the response, or with the failure of the last attempt. */
   default CompletableFuture<T> toFuture() {
     CompletableFuture<T> result = new ParkingFuture<>();

@@ -2,8 +2,11 @@ package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
+import io.cornerstone.recipes.internal.plumbing.Outcome;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -47,6 +50,12 @@ public interface QueueHold extends Hold {
    * That deletion is then not reported to the listeners as a loss of the hold.
    */
   void expectDeletion();
+
+  /**
+   * Sends that transaction, until it has an answer or the session has ended. With a prefetch, it
+   * may share a request with others.
+   */
+  CompletableFuture<Outcome<TxnResult>> commitEnd(Op.Nested txn);
 
   /** Ends the delivery without a request, after the key of the delivery has been deleted. */
   CompletableFuture<?> forget();

@@ -6,12 +6,12 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
-import io.cornerstone.client.txn.Txn;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerState.Item;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
-import io.cornerstone.recipes.internal.plumbing.Retry;
+import io.cornerstone.recipes.internal.plumbing.Failures;
+import io.cornerstone.recipes.internal.plumbing.Outcome;
 import io.cornerstone.recipes.internal.work.QueueHold;
 import io.cornerstone.recipes.queue.Delivery;
 import java.util.List;
@@ -103,10 +103,8 @@ final class ClaimedTimer {
   private CompletableFuture<?> settle(
       Optional<Bytes> stored, Function<TimerState, Next> outcome, Runnable applied) {
     Bytes state = keys.state(key);
-    Txn txn =
-        client
-            .txn()
-            .when(hold.compares())
+    Op.Nested txn =
+        new Op.Nested(hold.compares(), List.of(), List.of())
             .when(
                 stored
                     .map(value -> Compare.value(state, Relation.EQUAL, value))
@@ -114,11 +112,12 @@ final class ClaimedTimer {
             .then(Op.delete(hold.key()), Op.delete(keys.queue().ready(id)))
             .then(stored.map(value -> writes(value, outcome)).orElse(List.of()))
             .otherwise(new Op.Nested(hold.compares(), List.of(Op.get(state)), List.of()));
-    return Retry.untilAnswered(client, txn::commit, failure -> hold.hasSessionEnded())
+    return hold.commitEnd(txn)
+        .thenCompose(Outcome::toFuture)
         .handle(
             (answer, failure) -> {
               if (failure != null) {
-                return giveUp(failure);
+                return giveUp(Failures.unwrap(failure));
               } else if (answer.succeeded()) {
                 if (takesOutcome(stored)) {
                   applied.run();

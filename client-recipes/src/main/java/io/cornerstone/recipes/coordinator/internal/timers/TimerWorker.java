@@ -75,7 +75,9 @@ public final class TimerWorker {
     this.handler = handler;
     this.tasks = context.runner().tasks();
     Codec<Bytes> codec = new WorkerTakes(attempts, false).attachTo(Codec.BYTES);
-    this.queue = new WorkQueue<>(context.sessions(), keys.queueName(), codec, ENDLESS);
+    this.queue =
+        new WorkQueue<>(
+            context.sessions(), keys.queueName(), codec, ENDLESS.withPrefetch(options.prefetch()));
     this.clocks = new ClockMarks(context.sessions(), keys, options.backoffMax());
     HungHandlers hung =
         new HungHandlers(
@@ -88,6 +90,7 @@ public final class TimerWorker {
         new Lanes<>(
             context.sessions(),
             concurrency,
+            options.prefetch(),
             new WorkerSeries(concurrency),
             queue::take,
             Handling::new,
@@ -103,7 +106,12 @@ public final class TimerWorker {
     TimerWorker worker = new TimerWorker(context, keys, options, concurrency, handler);
     worker.clocks.start();
     worker.lanes.start();
-    return context.lifecycle().addWork(worker::close, worker.tasks::includesCaller);
+    return context
+        .lifecycle()
+        .addWorker(
+            options.prefetch() > 0 ? worker.lanes::close : () -> {},
+            worker::close,
+            worker.tasks::includesCaller);
   }
 
   private CompletableFuture<?> close() {
