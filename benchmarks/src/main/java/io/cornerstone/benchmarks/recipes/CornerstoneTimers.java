@@ -4,11 +4,12 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedTimers;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.queue.QueueOptions;
 import java.time.Instant;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
-/** Our timers under {@link TimerLoad}, with the default options. */
+/** Our timers under {@link TimerLoad}, with the default options and {@code -Dprefetch}. */
 public final class CornerstoneTimers implements TimerClient {
   static final String NAME = "reminders";
 
@@ -17,7 +18,8 @@ public final class CornerstoneTimers implements TimerClient {
 
   private CornerstoneTimers(String endpoint) {
     this.coordinator = Coordinator.connect(endpoint);
-    this.timers = coordinator.timers(NAME, Codec.UTF8);
+    QueueOptions options = QueueOptions.DEFAULT.withPrefetch(Integer.getInteger("prefetch", 0));
+    this.timers = coordinator.timers(NAME, Codec.UTF8, options);
   }
 
   /** See {@link TimerLoad#run}. */

@@ -26,19 +26,22 @@ public final class TimerComparison {
   private static final String USAGE =
       """
       Usage: TimerComparison
-        --contestants LIST  of cornerstone, etcd, etcd-old, db-scheduler, db-scheduler-tuned (all)
+        --contestants LIST  of cornerstone, etcd and db-scheduler, each also with -tuned, and etcd-old (all)
         --etcd PATH         the program (target/etcd/etcd)
         --postgres PATH     the directory with initdb (/usr/lib/postgresql/15/bin)
         --round-trip MILLIS of a link before each server (0: no link)
         --timers N          that are set for the next day (100000)
         --earlier-runs N    whose deleted keys the store of etcd-old has (200000)
         --threads N         that run the handler (10, the default of db-scheduler)
+        --prefetch N        timers that a tuned contestant takes beyond its threads (100)
         --at-once N         timers that are due at the same time (10000)\
       """;
 
   private enum Scheduler {
     CORNERSTONE("Cornerstone"),
+    CORNERSTONE_TUNED("Cornerstone, with a prefetch"),
     ETCD("our timers on etcd"),
+    ETCD_TUNED("our timers on etcd, with a prefetch"),
     ETCD_OLD("our timers on an old etcd"),
     DB_SCHEDULER("db-scheduler"),
     DB_SCHEDULER_TUNED("db-scheduler, tuned");
@@ -54,11 +57,17 @@ public final class TimerComparison {
     }
 
     boolean isOurs() {
-      return this == CORNERSTONE || server() == Contestant.ETCD;
+      return this != DB_SCHEDULER && this != DB_SCHEDULER_TUNED;
+    }
+
+    boolean isTuned() {
+      return this == CORNERSTONE_TUNED || this == ETCD_TUNED || this == DB_SCHEDULER_TUNED;
     }
 
     Contestant server() {
-      return this == ETCD || this == ETCD_OLD ? Contestant.ETCD : Contestant.CORNERSTONE;
+      return this == ETCD || this == ETCD_TUNED || this == ETCD_OLD
+          ? Contestant.ETCD
+          : Contestant.CORNERSTONE;
     }
   }
 
@@ -69,6 +78,7 @@ public final class TimerComparison {
   private final int timers;
   private final int atOnce;
   private final int threads;
+  private final int prefetch;
   private final int earlierRuns;
 
   private TimerComparison(String[] words) {
@@ -81,6 +91,7 @@ public final class TimerComparison {
                 "--timers",
                 "--at-once",
                 "--threads",
+                "--prefetch",
                 "--earlier-runs",
                 "--round-trip"),
             words);
@@ -92,6 +103,7 @@ public final class TimerComparison {
     this.timers = arguments.count("--timers", 100_000);
     this.atOnce = arguments.count("--at-once", 10_000);
     this.threads = arguments.count("--threads", 10);
+    this.prefetch = arguments.count("--prefetch", 100);
     this.earlierRuns = arguments.count("--earlier-runs", 200_000);
     for (Scheduler one : schedulers) {
       if (one.isOurs()) {
@@ -116,7 +128,7 @@ public final class TimerComparison {
     }
     System.out.printf(
         "| | sets per second | delay, median (ms) | delay, 99 %% (ms) | %,d at once: runs per second"
-            + " | the last after (s) |%n|---|---:|---:|---:|---:|---:|%n",
+            + " | the last after (s) | a second burst: runs per second |%n|---|---:|---:|---:|---:|---:|---:|%n",
         comparison.atOnce);
     for (Scheduler one : comparison.schedulers) {
       System.out.println("| " + one.title + comparison.measure(one).replace(" ", " | ") + " |");
@@ -137,7 +149,7 @@ public final class TimerComparison {
           LoadProcess.java(
               "-XX:+UseG1GC",
               LoadProcess.ONLY_ERRORS,
-              "-Dtuned=" + (one == Scheduler.DB_SCHEDULER_TUNED),
+              "-Dprefetch=" + (one.isTuned() ? prefetch : 0),
               "-cp",
               one.isOurs() ? System.getProperty("java.class.path") : PEER_JAR.toString(),
               one.isOurs() ? CornerstoneTimers.class.getName() : PEER,

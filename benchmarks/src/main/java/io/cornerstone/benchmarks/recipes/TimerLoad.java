@@ -22,7 +22,8 @@ import java.util.function.IntFunction;
 
 /**
  * Sets timers for the next day. Beside them, it measures the delay of single timers, and then the
- * rate of many that are due at once. The handler does nothing.
+ * rate of many that are due at once. A second burst shows that rate in warm JVMs. The handler does
+ * nothing.
  */
 public final class TimerLoad {
   /** The first word of the line with the results. */
@@ -43,7 +44,8 @@ public final class TimerLoad {
 
   /**
    * Prints the sets per second, the median and the 99th percentile of the delay in milliseconds,
-   * the runs per second, and the seconds from the common due time to the last run.
+   * the runs per second, the seconds from the common due time to the last run, and the runs per
+   * second of the second burst.
    *
    * @param arguments the address, the number of timers, the number that are due at once, and the
    *     number of threads for the handler
@@ -73,20 +75,31 @@ public final class TimerLoad {
     requireAhead(first);
     List<Double> singles = awaitSeconds(SINGLES);
 
-    Instant due = afterSetting(atOnce, setsPerSecond);
-    setAll("at-once-", atOnce, i -> due);
-    requireAhead(due);
-    List<Double> burst = awaitSeconds(atOnce);
-    double last = burst.get(atOnce - 1);
+    List<Double> burst = burst("at-once-", atOnce, setsPerSecond);
+    List<Double> second = burst("again-", atOnce, setsPerSecond);
     return String.format(
         Locale.ROOT,
-        "%s %.0f %.1f %.1f %.0f %.1f",
+        "%s %.0f %.1f %.1f %.0f %.1f %.0f",
         RESULT,
         setsPerSecond,
         1_000 * singles.get(SINGLES / 2),
         1_000 * singles.get(SINGLES * 99 / 100),
-        (atOnce - 1) / (last - burst.get(0)),
-        last);
+        rate(burst),
+        burst.get(atOnce - 1),
+        rate(second));
+  }
+
+  /** Sets timers that are due at once, and returns their sorted delays. */
+  private List<Double> burst(String prefix, int count, double setsPerSecond)
+      throws InterruptedException, ExecutionException {
+    Instant due = afterSetting(count, setsPerSecond);
+    setAll(prefix, count, i -> due);
+    requireAhead(due);
+    return awaitSeconds(count);
+  }
+
+  private static double rate(List<Double> delays) {
+    return (delays.size() - 1) / (delays.get(delays.size() - 1) - delays.get(0));
   }
 
   private static Instant now() {

@@ -18,8 +18,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
 /**
- * db-scheduler with its default settings. With {@code -Dtuned=true}, it polls each second in place
- * of every ten, and locks and fetches its rows with one statement.
+ * db-scheduler with its default settings. With {@code -Dprefetch=N}, it polls each second in place
+ * of every ten, and locks and fetches with one statement up to N rows more than it has threads.
  */
 public final class DbSchedulerTimers implements TimerClient {
   private static final String TASK = "reminders";
@@ -76,8 +76,10 @@ public final class DbSchedulerTimers implements TimerClient {
         Tasks.oneTime(TASK, String.class)
             .execute((instance, context) -> handler.accept(context.getExecution().executionTime));
     SchedulerBuilder builder = Scheduler.create(pool, task).threads(threads);
-    if (Boolean.getBoolean("tuned")) {
-      builder.pollingInterval(Duration.ofSeconds(1)).pollUsingLockAndFetch(1.0, 4.0);
+    int prefetch = Integer.getInteger("prefetch", 0);
+    if (prefetch > 0) {
+      double rowsPerThread = (double) (threads + prefetch) / threads;
+      builder.pollingInterval(Duration.ofSeconds(1)).pollUsingLockAndFetch(1.0, rowsPerThread);
     }
     Scheduler scheduler = builder.build();
     scheduler.start();
