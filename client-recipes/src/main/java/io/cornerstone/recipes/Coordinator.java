@@ -389,7 +389,7 @@ public final class Coordinator implements AutoCloseable {
   /**
    * The timers with this name. Sends no request.
    *
-   * @param options the back-off and the number of attempts; no capacity or visibility timeout
+   * @param options those of a queue, but no capacity or visibility timeout
    */
   public <T> CoordinatedTimers<T> timers(String name, Codec<T> codec, QueueOptions options) {
     context.lifecycle().requireAdmitted();

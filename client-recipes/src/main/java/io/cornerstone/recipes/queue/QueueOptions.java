@@ -104,7 +104,8 @@ public final class QueueOptions {
    * Sets the time after which a taken item returns to the queue, unless the worker {@linkplain
    * Delivery#extend extends} it. Zero, the default, means that a worker can keep the item until its
    * session ends. Unlike {@link #withTimeout}, this returns the item even if its handler still
-   * runs.
+   * runs. The handler is interrupted up to a second before that time. Only the worker enforces the
+   * timeout, so the item of a frozen or cut-off worker returns when its session ends.
    *
    * @throws IllegalArgumentException if the time is negative, or is positive with a prefetch
    */
