@@ -74,12 +74,15 @@ public final class UrlParser {
 
   /**
    * Parses {@code name=url} pairs, separated by commas. A repeated name adds a URL to its member; a
-   * repeated URL is an error.
+   * repeated URL is an error. As in etcd, this list may have empty parts, unlike a list of URLs.
    */
   public static Map<String, List<URI>> parseMembers(String text) {
     Map<String, List<URI>> members = new LinkedHashMap<>();
     Map<URI, String> owners = new LinkedHashMap<>();
     for (String part : Endpoints.withCommas(Typed.value(text)).split(",", -1)) {
+      if (Typed.strip(part).isEmpty()) {
+        continue;
+      }
       int equals = part.indexOf('=');
       String name = equals < 0 ? "" : part.substring(0, equals).strip();
       if (name.isEmpty()) {
@@ -95,6 +98,9 @@ public final class UrlParser {
                 : "members " + owner + " and " + name + " have the same URL " + url);
       }
       members.computeIfAbsent(name, unused -> new ArrayList<>()).add(url);
+    }
+    if (members.isEmpty()) {
+      throw new BadValueException("must list at least one member, as name=http://host:port");
     }
     return members;
   }

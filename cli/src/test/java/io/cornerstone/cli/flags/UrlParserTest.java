@@ -85,6 +85,20 @@ class UrlParserTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        ",a=http://h:1,,b=http://h:2,",
+        "a=http://h:1, , b=http://h:2, ",
+        "a=http://h:1,\r\nb=http://h:2,\r\n",
+        "\"a=http://h:1,b=http://h:2,\"",
+        "a=http://h:1 b=http://h:2,"
+      })
+  void aClusterMayHaveEmptyParts(String text) {
+    assertThat(UrlParser.parseMembers(text))
+        .isEqualTo(UrlParser.parseMembers("a=http://h:1,b=http://h:2"));
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
@@ -92,7 +106,8 @@ class UrlParserTest {
             + " commas)",
         "=http://h:1 | \"=http://h:1\" is not of the form name=http://host:port (separated by"
             + " commas)",
-        "a=http://h:1, | \"\" is not of the form name=http://host:port (separated by commas)",
+        "'' | must list at least one member, as name=http://host:port",
+        ", , | must list at least one member, as name=http://host:port",
         "a=http://h:1,a=http://h:1 | member a is listed twice with http://h:1",
         "a=http://h:1,b=http://h:1 | members a and b have the same URL http://h:1",
       })

@@ -70,6 +70,16 @@ final class RealEtcdStart {
     }
   }
 
+  /** Returns what {@code etcd --version} prints; empty if etcd is not installed. */
+  static String version() throws IOException {
+    Optional<Path> etcd = find();
+    if (etcd.isEmpty()) {
+      return "";
+    }
+    Process process = new ProcessBuilder(etcd.get().toString(), "--version").start();
+    return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
   private static Optional<Path> find() {
     String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
     return Stream.of(path.split(":"))
