@@ -1,17 +1,27 @@
 package io.cornerstone.cli.ctl.command;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.cli.ctl.run.Progress;
 import io.cornerstone.cli.ctl.text.ByteSize;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.maintenance.SnapshotResult;
+import io.cornerstone.client.maintenance.StatusResult;
 import io.cornerstone.internal.input.FileNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -39,12 +49,61 @@ final class SnapshotSaveCommand extends CtlCommand {
   void run() {
     Path file = path(onlyWord("snapshot save expects one argument"));
     List<String> endpoints = context().options().endpoints();
-    if (endpoints.size() != 1) {
-      throw Failure.arguments(
-          "snapshot must be requested to one selected node, not multiple " + endpoints);
+    if (endpoints.size() == 1) {
+      save(client(), endpoints.get(0), file);
+    } else {
+      saveFromOneOf(endpoints, file);
     }
-    String address = context().options().withScheme(endpoints.get(0));
-    Maintenance maintenance = client().maintenance();
+  }
+
+  /** Each endpoint has its own client, since a login at one cluster is not valid at another. */
+  private void saveFromOneOf(List<String> endpoints, Path file) {
+    ClientConfig config = context().options().config(context().console());
+    Map<String, Client> clients = new HashMap<>();
+    try {
+      Map<String, CompletableFuture<StatusResult>> requests = new LinkedHashMap<>();
+      for (String endpoint : new LinkedHashSet<>(endpoints)) {
+        Client client = Client.connect(config.withEndpoints(List.of(address(endpoint))));
+        clients.put(endpoint, client);
+        requests.put(endpoint, client.maintenance().status(address(endpoint)));
+      }
+      SnapshotSource source = SnapshotSource.choose(answers(requests));
+      context().console().err().println("Taking the snapshot from " + source.description());
+      save(requireNonNull(clients.get(source.endpoint())), source.endpoint(), file);
+    } finally {
+      clients.values().forEach(Client::close);
+    }
+  }
+
+  /** Waits for all statuses, and reports each endpoint that cannot be the source. */
+  private List<SnapshotSource> answers(Map<String, CompletableFuture<StatusResult>> requests) {
+    List<SnapshotSource> answers = new ArrayList<>();
+    requests.forEach(
+        (endpoint, request) -> {
+          try {
+            SnapshotSource answer = new SnapshotSource(endpoint, request.join());
+            answers.add(answer);
+            if (!answer.hasLeader()) {
+              reportSkipped(endpoint, "it has no leader");
+            }
+          } catch (CompletionException e) {
+            reportSkipped(endpoint, context().reason(e));
+          }
+        });
+    return answers;
+  }
+
+  private void reportSkipped(String endpoint, String reason) {
+    context().console().err().println("Skipping endpoint %s (%s)".formatted(endpoint, reason));
+  }
+
+  private String address(String endpoint) {
+    return context().options().withScheme(endpoint);
+  }
+
+  private void save(Client client, String endpoint, Path file) {
+    String address = address(endpoint);
+    Maintenance maintenance = client.maintenance();
     long expected = await(maintenance.status(address)).storage().sizeBytes();
     CompletableFuture<SnapshotResult> saving = maintenance.snapshot(address, file);
     try (Progress progress = new Progress(context().console(), "saving")) {
