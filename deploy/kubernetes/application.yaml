@@ -7,6 +7,7 @@
 #   kubectl create -f recover.yaml
 
 # The instances find each other here, also before they are ready.
+# With appProtocol: tcp, Istio only forwards bytes. A proxy that repeats calls can apply a write twice.
 apiVersion: v1
 kind: Service
 metadata:
@@ -17,7 +18,7 @@ spec:
   selector:
     app: shop
   ports:
-    - {name: peer, port: 2380}
+    - {name: peer, port: 2380, appProtocol: tcp}
 ---
 # After a lost majority no pod is ready, so this budget blocks every drain until you recover the cluster.
 # That protects the last copy of the data: do not set unhealthyPodEvictionPolicy to AlwaysAllow.

@@ -6,6 +6,7 @@
 #   kubectl exec SURVIVOR -- cornerstone recover
 
 # The instances find each other here, also before they are ready.
+# With appProtocol: tcp, Istio only forwards bytes. A proxy that repeats calls can apply a write twice.
 apiVersion: v1
 kind: Service
 metadata:
@@ -16,7 +17,8 @@ spec:
   selector:
     app: cornerstone
   ports:
-    - {name: peer, port: 2380}
+    - {name: client, port: 2379, appProtocol: tcp}
+    - {name: peer, port: 2380, appProtocol: tcp}
 ---
 # After a lost majority no pod is ready, so this budget blocks every drain until you recover the cluster.
 # That protects the last copy of the data: do not set unhealthyPodEvictionPolicy to AlwaysAllow.
@@ -39,7 +41,7 @@ spec:
   selector:
     app: cornerstone
   ports:
-    - {name: client, port: 2379}
+    - {name: client, port: 2379, appProtocol: tcp}
 ---
 apiVersion: apps/v1
 kind: StatefulSet

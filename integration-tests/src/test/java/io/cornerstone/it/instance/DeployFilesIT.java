@@ -234,6 +234,29 @@ class DeployFilesIT {
     assertThat(secrets(recovery)).hasSize(2).isEqualTo(secrets(application));
   }
 
+  /** A mesh that reads the calls of a port may repeat them, and so apply a write twice. */
+  @Test
+  void everyServiceDeclaresItsPortsAsTcp() throws IOException {
+    List<String> ports = new ArrayList<>();
+    for (String file : requireNonNull(DEPLOY.resolve("kubernetes").toFile().list())) {
+      for (Object document : documents("kubernetes/" + file)) {
+        if (at(document, "kind").equals("Service")) {
+          for (Object port : (List<?>) at(document, "spec", "ports")) {
+            Object protocol = ((Map<?, ?>) port).get("appProtocol");
+            ports.add(at(document, "metadata", "name") + ":" + at(port, "port") + " " + protocol);
+          }
+        }
+      }
+    }
+
+    assertThat(ports)
+        .containsExactlyInAnyOrder(
+            "cornerstone:2379 tcp",
+            "cornerstone-peers:2379 tcp",
+            "cornerstone-peers:2380 tcp",
+            "shop-peers:2380 tcp");
+  }
+
   private static List<Object> secrets(Object container) {
     return ((List<?>) at(container, "env"))
         .stream()
