@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientConfig {
   /** One member at {@code http://127.0.0.1:2379}. */
-  public static final ClientConfig DEFAULT = new ClientConfig(new Draft());
+  public static final ClientConfig DEFAULT = new ClientConfig(new ConfigDraft());
 
   private final List<String> endpoints;
   private final Duration callTimeout;
@@ -54,27 +54,7 @@ public final class ClientConfig {
   private final int watchStreamsMax;
   private final String keyPrefix;
 
-  /** The settings of a configuration that is being created, with their defaults. */
-  private static final class Draft {
-    List<String> endpoints = List.of("http://127.0.0.1:2379");
-    Duration callTimeout = Duration.ofSeconds(5);
-    Duration connectTimeout = Duration.ofSeconds(2);
-    Duration pingInterval = Duration.ofSeconds(10);
-    Duration pingTimeout = Duration.ofSeconds(5);
-    Duration backoffFirst = Duration.ofMillis(25);
-    Duration backoffMax = Duration.ofSeconds(1);
-    @Nullable Executor callbackExecutor;
-    @Nullable Credentials credentials;
-    @Nullable Path passwordFile;
-    @Nullable Supplier<String> tokenSupplier;
-    TlsFiles tls = TlsFiles.DEFAULT;
-    Duration memberSyncInterval = Duration.ZERO;
-    @Nullable Duration tokenTtl;
-    int watchStreamsMax = WatchStreamBounds.DEFAULT;
-    String keyPrefix = "";
-  }
-
-  private ClientConfig(Draft draft) {
+  private ClientConfig(ConfigDraft draft) {
     endpoints = draft.endpoints;
     callTimeout = draft.callTimeout;
     connectTimeout = draft.connectTimeout;
@@ -93,8 +73,8 @@ public final class ClientConfig {
     keyPrefix = draft.keyPrefix;
   }
 
-  private Draft draft() {
-    Draft draft = new Draft();
+  private ConfigDraft draft() {
+    ConfigDraft draft = new ConfigDraft();
     draft.endpoints = endpoints;
     draft.callTimeout = callTimeout;
     draft.connectTimeout = connectTimeout;
@@ -206,7 +186,7 @@ public final class ClientConfig {
    * @throws IllegalArgumentException if there is no endpoint, or one is malformed
    */
   public ClientConfig withEndpoints(List<String> endpoints) {
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.endpoints =
         List.copyOf(requireNonNull(endpoints, "endpoints")).stream()
             .flatMap(text -> Endpoints.split(text).stream())
@@ -220,14 +200,14 @@ public final class ClientConfig {
 
   /** Sets the deadline of calls without a timeout of their own, retries included. Default: 5 s. */
   public ClientConfig withCallTimeout(Duration callTimeout) {
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.callTimeout = DurationBounds.CALL_TIMEOUT.check(callTimeout);
     return new ClientConfig(draft);
   }
 
   /** Sets how long to wait for a connection before another endpoint is tried. Default: 2 s. */
   public ClientConfig withConnectTimeout(Duration connectTimeout) {
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.connectTimeout = DurationBounds.CONNECT_TIMEOUT.check(connectTimeout);
     return new ClientConfig(draft);
   }
@@ -240,7 +220,7 @@ public final class ClientConfig {
    * @param pingTimeout how long to wait for the answer before the connection is closed; default 5 s
    */
   public ClientConfig withPing(Duration pingInterval, Duration pingTimeout) {
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.pingInterval = DurationBounds.PING_INTERVAL.check(pingInterval);
     draft.pingTimeout = DurationBounds.PING_TIMEOUT.check(pingTimeout);
     return new ClientConfig(draft);
@@ -254,7 +234,7 @@ public final class ClientConfig {
    * @param max the longest pause; default 1 s
    */
   public ClientConfig withBackoff(Duration first, Duration max) {
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.backoffFirst = DurationBounds.BACKOFF_FIRST.check(first);
     draft.backoffMax = DurationBounds.BACKOFF_MAX.check(max);
     if (max.compareTo(first) < 0) {
@@ -273,7 +253,7 @@ public final class ClientConfig {
    * and keep-alives of the client.
    */
   public ClientConfig withCallbackExecutor(Executor callbackExecutor) {
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.callbackExecutor = requireNonNull(callbackExecutor, "callbackExecutor");
     return new ClientConfig(draft);
   }
@@ -284,7 +264,7 @@ public final class ClientConfig {
    * disabled at the server. Replaces a token or its supplier.
    */
   public ClientConfig withCredentials(Credentials credentials) {
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.credentials = requireNonNull(credentials, "credentials");
     draft.passwordFile = null;
     draft.tokenSupplier = null;
@@ -301,7 +281,7 @@ public final class ClientConfig {
   public ClientConfig withPasswordFile(String user, Path file) {
     requireNonNull(user, "user");
     String password = PasswordFile.read(requireNonNull(file, "file"));
-    Draft draft = withCredentials(new Credentials(user, password)).draft();
+    ConfigDraft draft = withCredentials(new Credentials(user, password)).draft();
     draft.passwordFile = file;
     return new ClientConfig(draft);
   }
@@ -326,7 +306,7 @@ public final class ClientConfig {
    * valid token wait until their deadline.
    */
   public ClientConfig withTokenSupplier(Supplier<String> tokenSupplier) {
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.tokenSupplier = requireNonNull(tokenSupplier, "tokenSupplier");
     draft.credentials = null;
     draft.passwordFile = null;
@@ -339,7 +319,7 @@ public final class ClientConfig {
    * dns} endpoints never do.
    */
   public ClientConfig withTls(TlsFiles tls) {
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.tls = requireNonNull(tls, "tls");
     return new ClientConfig(draft);
   }
@@ -353,7 +333,7 @@ public final class ClientConfig {
    * returns to the configured endpoints.
    */
   public ClientConfig withMemberSyncInterval(Duration memberSyncInterval) {
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.memberSyncInterval = DurationBounds.MEMBER_SYNC_INTERVAL.check(memberSyncInterval);
     return new ClientConfig(draft);
   }
@@ -365,7 +345,7 @@ public final class ClientConfig {
    * when a server rejects them.
    */
   public ClientConfig withTokenTtl(Duration tokenTtl) {
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.tokenTtl = DurationBounds.TOKEN_TTL.check(tokenTtl);
     return new ClientConfig(draft);
   }
@@ -378,7 +358,7 @@ public final class ClientConfig {
    */
   public ClientConfig withWatchStreamsMax(int watchStreamsMax) {
     WatchStreamBounds.check(watchStreamsMax, "watchStreamsMax");
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.watchStreamsMax = watchStreamsMax;
     return new ClientConfig(draft);
   }
@@ -393,7 +373,7 @@ public final class ClientConfig {
    * the cluster, and get no prefix. See {@link io.cornerstone.client.view.Namespace} for ranges.
    */
   public ClientConfig withKeyPrefix(String keyPrefix) {
-    Draft draft = draft();
+    ConfigDraft draft = draft();
     draft.keyPrefix = requireNonNull(keyPrefix, "keyPrefix");
     return new ClientConfig(draft);
   }
