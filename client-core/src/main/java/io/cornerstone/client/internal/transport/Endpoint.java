@@ -5,6 +5,7 @@ import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.env.ClientClock;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.tls.OwnCertificate;
+import io.cornerstone.protocol.StatusCode;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import java.net.SocketAddress;
@@ -50,8 +51,18 @@ public final class Endpoint {
    * @param since when the earliest of the failed calls began
    * @param retryAt when the pause after the last failure ends
    * @param askAt when the next probe may be sent
+   * @param cause the last failure that was no timeout; null if there is none
    */
-  private record Trouble(int failures, long since, long retryAt, long askAt, String last) {}
+  private record Trouble(
+      int failures, long since, long retryAt, long askAt, String last, @Nullable String cause) {
+    Trouble withAskAt(long next) {
+      return new Trouble(failures, since, retryAt, next, last, cause);
+    }
+
+    String text() {
+      return cause == null || cause.equals(last) ? last : last + "; before that: " + cause;
+    }
+  }
 
   Endpoint(
       Address address,
@@ -161,10 +172,7 @@ public final class Endpoint {
     Trouble current = trouble.get();
     return current != null
         && current.askAt - now <= 0
-        && trouble.compareAndSet(
-            current,
-            new Trouble(
-                current.failures, current.since, current.retryAt, now + probeNanos, current.last));
+        && trouble.compareAndSet(current, current.withAskAt(now + probeNanos));
   }
 
   void succeeded() {
@@ -187,19 +195,25 @@ public final class Endpoint {
     return current == null ? 1 : Math.min(current.failures + 1, FAILURES_COUNTED_MAX);
   }
 
-  /** Records the failure of a call, and returns since when the endpoint fails. */
-  long avoid(int failures, long startedAt, long until, String why) {
+  /**
+   * Records the failure of a call, and returns since when the endpoint fails. A timeout names no
+   * cause, so the one before it is kept.
+   */
+  long avoid(int failures, long startedAt, long until, Failure failure) {
     Trouble before = trouble.get();
     long since = before != null && before.since - startedAt < 0 ? before.since : startedAt;
-    trouble.set(new Trouble(failures, since, until, until, why));
-    lastFailure = why;
+    String known = before == null ? null : before.cause;
+    String cause = failure.code() == StatusCode.DEADLINE_EXCEEDED ? known : failure.text();
+    Trouble after = new Trouble(failures, since, until, until, failure.text(), cause);
+    trouble.set(after);
+    lastFailure = after.text();
     return since;
   }
 
   /** The address and the last failure, for error messages. */
   String describe() {
     Trouble current = trouble.get();
-    return current == null ? address.toString() : address + ": " + current.last;
+    return current == null ? address.toString() : address + ": " + current.text();
   }
 
   Diagnosis.Endpoint diagnose() {

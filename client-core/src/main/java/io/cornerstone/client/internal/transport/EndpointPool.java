@@ -334,7 +334,7 @@ final class EndpointPool {
     if (failure.blamesEndpoint()) {
       int failures = endpoint.countFailure();
       long pause = backoff.steadyPauseNanos(failures + FAILURES_HEAD_START);
-      long since = endpoint.avoid(failures, startedAt, clock.nanos() + pause, failure.text());
+      long since = endpoint.avoid(failures, startedAt, clock.nanos() + pause, failure);
       endpoint.resolveIfConnected();
       log(endpoint, failure, isConnectFailure(endpoint, failure));
       owner.redial(connection, since);

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 record Redial(Transport transport, Connection old, Connection candidate, Pauses deferred) {
   private static final long PROBE_PAUSE_NANOS = Duration.ofMillis(100).toNanos();
   private static final Failure SILENCE =
-      Failure.of(true, StatusCode.UNAVAILABLE, "neither this connection nor a new one serves");
+      Failure.of(
+          true, StatusCode.DEADLINE_EXCEEDED, "neither this connection nor a new one serves");
 
   /**
    * Whether a call must wait for a redial, since a write that was sent could not move. If so,

@@ -53,6 +53,7 @@ final class UnaryCall<Q, P, R> {
   private int failures;
   private @Nullable Failure unknown;
   private boolean wasRefusedAsBusy;
+  private boolean wasDeferred;
   private int logins;
   private boolean withoutToken;
   private boolean isOnLoop;
@@ -157,7 +158,7 @@ final class UnaryCall<Q, P, R> {
     // Not at the first refusal: another member may be frozen, which leaves a write indeterminate.
     Endpoint endpoint =
         wasRefusedAsBusy && left <= timeoutNanos / 2 ? pool.pick(attempts) : pool.pick();
-    if (Redial.defers(endpoint, left, () -> prepared(null))) {
+    if (Redial.defers(endpoint, left, this::resumeAfterRedial)) {
       return;
     }
     String token = withoutToken ? null : transport.tokens().current();
@@ -172,6 +173,12 @@ final class UnaryCall<Q, P, R> {
     if (abandoned) {
       attempt.cancel();
     }
+  }
+
+  /** Runs on the client loop. */
+  private void resumeAfterRedial() {
+    wasDeferred = true;
+    prepared(null);
   }
 
   /** Continues when the request can be sent, or fails. Runs on the client loop. */
@@ -411,6 +418,8 @@ final class UnaryCall<Q, P, R> {
     String where = spec.method().getBareMethodName() + (endpoint == null ? "" : " at " + endpoint);
     if (failures > 1) {
       where += " after " + failures + " attempts; endpoints: " + pool.describe();
+    } else if (wasDeferred && failure.code() == StatusCode.DEADLINE_EXCEEDED) {
+      where += "; endpoints: " + pool.describe(); // Only other calls have seen the cause.
     }
     if (spec.waits() && unknown != null && deadline - now() < ATTEMPT_MIN_NANOS) {
       where +=
