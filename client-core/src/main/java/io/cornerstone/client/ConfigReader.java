@@ -138,7 +138,8 @@ final class ConfigReader {
           && Endpoints.split(text).stream().anyMatch(endpoint -> !endpoint.contains("://"))) {
         throw new IllegalArgumentException(
             source.label("endpoints")
-                + ": malformed endpoint: write host:2379 or https://host:2379, separated by commas");
+                + ": malformed endpoint: write host:2379 or https://host:2379, separated by commas"
+                + Endpoints.listHint(text));
       }
       throw new IllegalArgumentException(source.label("endpoints") + ": " + e.getMessage(), e);
     }

@@ -33,13 +33,23 @@ final class RegistryChannels {
   private RegistryChannels() {}
 
   static ManagedChannel open(String endpoint, RegistrySettings settings) throws IOException {
-    return builder(Endpoints.clean(endpoint), settings)
-        .withOption(
-            ChannelOption.CONNECT_TIMEOUT_MILLIS,
-            Math.toIntExact(settings.dialTimeout().toMillis()))
-        .keepAliveTime(settings.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS)
-        .keepAliveTimeout(settings.keepAliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
-        .build();
+    final NettyChannelBuilder builder =
+        builder(Endpoints.clean(endpoint), settings)
+            .withOption(
+                ChannelOption.CONNECT_TIMEOUT_MILLIS,
+                Math.toIntExact(settings.dialTimeout().toMillis()))
+            .keepAliveTime(settings.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS)
+            .keepAliveTimeout(settings.keepAliveTimeout().toMillis(), TimeUnit.MILLISECONDS);
+    try {
+      return builder.build(); // Parses an endpoint whose scheme is not http or https.
+    } catch (IllegalArgumentException e) {
+      throw malformed(endpoint, e);
+    }
+  }
+
+  private static IOException malformed(String endpoint, IllegalArgumentException cause) {
+    return new IOException(
+        "discovery: malformed endpoint \"" + endpoint + "\"" + Endpoints.listHint(endpoint), cause);
   }
 
   private static NettyChannelBuilder builder(String endpoint, RegistrySettings settings)
@@ -67,7 +77,7 @@ final class RegistryChannels {
           new HostLookups(new DefaultThreadFactory("discovery-names", true), log::warn),
           deadline.lookup());
     } catch (IllegalArgumentException e) {
-      throw new IOException("discovery: malformed endpoint \"" + endpoint + "\"", e);
+      throw malformed(endpoint, e);
     }
   }
 

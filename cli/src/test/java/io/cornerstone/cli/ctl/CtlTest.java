@@ -32,6 +32,14 @@ class CtlTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"get a", "get a --insecure-transport=false", "endpoint health"})
+  void saysToRemoveTheBracketsAroundEndpoints(String line) {
+    Map<String, String> variables = Map.of("ETCDCTL_ENDPOINTS", "[127.0.0.1:1, 127.0.0.1:2]");
+    assertThat(run(variables, line.split(" "))).isNotZero();
+    assertThat(err.toString(UTF_8)).contains("remove the brackets");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"lease", "lease --help", "help lease"})
   void helpOfAGroupListsItsCommands(String line) {
     assertThat(run(Map.of(), line.split(" "))).isZero();

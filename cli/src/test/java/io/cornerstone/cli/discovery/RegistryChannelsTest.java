@@ -48,4 +48,16 @@ class RegistryChannelsTest {
       return Files.write(directory.resolve(name), in.readAllBytes()).toString();
     }
   }
+
+  @Test
+  void saysToRemoveTheBracketsOfAList() {
+    Duration time = Duration.ofSeconds(10);
+    for (String first : List.of("[127.0.0.1:1", "[http://127.0.0.1:1")) {
+      RegistrySettings settings =
+          new RegistrySettings(
+              List.of(first), "token", time, time, time, time, Optional.empty(), "", "");
+      assertThatThrownBy(() -> RegistryChannels.open(first, settings).shutdownNow())
+          .hasMessageContaining("remove the brackets");
+    }
+  }
 }

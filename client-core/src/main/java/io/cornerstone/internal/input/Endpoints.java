@@ -35,6 +35,10 @@ public final class Endpoints {
           "(?<=:\\d{1,5}/?)[ \\t;]++"
               + "(?=\\z|([\\w.-]+=)?(\\w+://)?(\\[[\\w:.%]+]|[\\w.-]+):\\d{1,5}/?([\\s;,]|$))");
 
+  /** The first or the last part of a list in brackets. An IPv6 address does not match. */
+  private static final Pattern LIST_BRACKET =
+      Pattern.compile("(?s)(\\w+://)?\\[(?!\\p{XDigit}*:\\p{XDigit}*:).*|[^\\[]*]");
+
   private Endpoints() {}
 
   /**
@@ -55,10 +59,23 @@ public final class Endpoints {
         : "";
   }
 
-  /** Returns the remedy, as the end of a message, if a malformed URL has a bare IPv6 address. */
+  /**
+   * Returns the remedy, as the end of a message, if a malformed URL has a bare IPv6 address, or is
+   * part of a list in brackets.
+   */
   public static String bracketHint(String url) {
     return url.matches("(\\w+://)?(\\p{XDigit}{0,4}:){3,8}\\d{1,5}")
         ? "; put an IPv6 address in brackets, as in [::1]:2380"
+        : listHint(url);
+  }
+
+  /**
+   * Returns the remedy, as the end of a message, if a malformed endpoint is part of a list in
+   * brackets, as {@link List#toString} prints it.
+   */
+  public static String listHint(String endpoint) {
+    return LIST_BRACKET.matcher(clean(endpoint)).matches()
+        ? "; remove the brackets around the list, as in a:2379,b:2379"
         : "";
   }
 

@@ -108,7 +108,9 @@ public sealed interface EndpointSpec {
     try {
       return new URI(Endpoints.withScheme(Endpoints.clean(endpoint), false));
     } catch (URISyntaxException e) {
-      throw malformed(endpoint, e.getReason());
+      // The JDK takes the bracket of a list for that of an IPv6 address.
+      throw malformed(
+          endpoint, Endpoints.listHint(endpoint).isEmpty() ? e.getReason() : "not a URL");
     }
   }
 
@@ -163,6 +165,7 @@ public sealed interface EndpointSpec {
             + Endpoints.printable(endpoint)
             + "\": "
             + why
-            + Endpoints.separatorHint(endpoint));
+            + Endpoints.separatorHint(endpoint)
+            + Endpoints.listHint(endpoint));
   }
 }
