@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a configuration before they are parsed.
@@ -20,6 +22,7 @@ import java.util.regex.Pattern;
  * @param fromFile the names whose values come from a file, which messages do not quote
  */
 record ConfigSource(Map<String, String> values, Map<String, String> labels, Set<String> fromFile) {
+  private static final Logger LOG = LoggerFactory.getLogger(ConfigSource.class);
   private static final String OURS = "CORNERSTONE_CLIENT_";
   private static final String FILE = OURS + "CONFIG";
   private static final String ETCDCTL_TOKEN = "ETCDCTL_AUTH_JWT_TOKEN";
@@ -62,6 +65,11 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels, Set<
           source.put(name, setting.value(), place + file);
         });
     source.fromFile.addAll(source.values.keySet());
+    if (source.values.isEmpty()) {
+      LOG.warn(
+          "the client's configuration {} has no settings; unless they are set elsewhere, the client connects to 127.0.0.1:2379, without a key prefix or a login",
+          file);
+    }
     return source;
   }
 

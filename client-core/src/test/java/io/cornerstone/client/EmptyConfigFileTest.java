@@ -1,0 +1,66 @@
+package io.cornerstone.client;
+
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EmptyConfigFileTest {
+  @TempDir private Path directory;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"", " \r\n\n", "\uFEFF", "# endpoints: a:1\n", "\uFEFF# a\n\n", "key-prefix:\n"})
+  void aFileWithoutSettingsMeansTheDefaultsAndAWarning(String text) throws IOException {
+    for (String name : List.of("a.properties", "a.yml", "a.YAML", "a.json")) {
+      for (Charset charset : List.of(UTF_8, UTF_16LE)) {
+        assertWarns(Files.write(directory.resolve(name), text.getBytes(charset)));
+      }
+    }
+  }
+
+  @Test
+  void soDoesAnEmptyDocument() throws IOException {
+    assertWarns(Files.writeString(directory.resolve("a.json"), "{}"));
+    assertWarns(Files.writeString(directory.resolve("a.yml"), "---\n"));
+  }
+
+  @Test
+  void oneSettingIsEnough() throws IOException {
+    Path file = Files.writeString(directory.resolve("a.properties"), "call-timeout=3s");
+    assertThat(logOf(() -> ClientConfig.fromFile(file))).doesNotContain(file.toString());
+  }
+
+  private static void assertWarns(Path file) {
+    Map<String, String> variables = Map.of("CORNERSTONE_CLIENT_CONFIG", file.toString());
+    assertThat(logOf(() -> ClientConfig.fromFile(file)))
+        .contains("WARN", file + " has no settings");
+    assertThat(logOf(() -> ClientConfig.fromEnvironment(variables)))
+        .containsOnlyOnce(file + " has no settings");
+  }
+
+  private static String logOf(Supplier<ClientConfig> read) {
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    PrintStream before = System.err;
+    System.setErr(new PrintStream(log, true, UTF_8));
+    try {
+      assertThat(read.get().endpoints()).isEqualTo(ClientConfig.DEFAULT.endpoints());
+    } finally {
+      System.setErr(before);
+    }
+    return log.toString(UTF_8);
+  }
+}
