@@ -24,15 +24,13 @@ import java.util.regex.Pattern;
  *
  * <p>The name of the span is the method ({@code etcdserverpb.KV/Put}), its kind is {@code CLIENT}.
  * Attributes of the semantic conventions for gRPC: {@code rpc.system.name}, {@code rpc.method} (the
- * name of the span), {@code rpc.response.status_code}, {@code error.type}, and {@code
- * server.address} and {@code server.port} of the last attempt. Of their earlier versions: {@code
- * rpc.system} and {@code rpc.service}. Our own: {@code etcd.endpoint}, {@code etcd.attempts} and
- * {@code etcd.outcome}. Spans contain no keys, values or tokens. A failed call has the exception as
- * an event and the status {@code ERROR}.
+ * name of the span), {@code rpc.status_code}, {@code error.type}, and {@code server.address} and
+ * {@code server.port} of the last attempt. Of their earlier versions: {@code rpc.system}, {@code
+ * rpc.service} and {@code rpc.response.status_code}. Our own: {@code etcd.endpoint}, {@code
+ * etcd.attempts} and {@code etcd.outcome}. Spans contain no keys, values or tokens. A failed call
+ * has the exception as an event and the status {@code ERROR}.
  */
 public final class OpenTelemetryObserver implements ClientObserver {
-  private static final String STATUS_CODE = "rpc.response.status_code";
-
   /** Host and port; the host without the brackets of an IPv6 address. */
   private static final Pattern TCP = Pattern.compile("https?://\\[?(.+?)]?:(\\d{1,5})");
 
@@ -63,7 +61,7 @@ public final class OpenTelemetryObserver implements ClientObserver {
           .failure()
           .ifPresentOrElse(
               failure -> setFailure(span, failure, outcome.label()),
-              () -> span.setAttribute(STATUS_CODE, "OK"));
+              () -> setStatusCode(span, "OK"));
       span.end();
     };
   }
@@ -81,10 +79,15 @@ public final class OpenTelemetryObserver implements ClientObserver {
 
   private static void setFailure(Span span, Throwable failure, String label) {
     Optional<String> code = code(failure);
-    span.setAttribute(STATUS_CODE, code.orElse("UNKNOWN"));
+    setStatusCode(span, code.orElse("UNKNOWN"));
     span.setAttribute("error.type", code.orElse(failure.getClass().getName()));
     span.recordException(failure);
     span.setStatus(StatusCode.ERROR, label);
+  }
+
+  private static void setStatusCode(Span span, String code) {
+    span.setAttribute("rpc.status_code", code);
+    span.setAttribute("rpc.response.status_code", code);
   }
 
   private static Optional<String> code(Throwable failure) {

@@ -23,17 +23,18 @@ class OpenTelemetryObserverTest {
   void aSpanHasTheAttributesOfTheConventionsAndOurOwn() {
     assertThat(attributes(ENDPOINT, null))
         .isEqualTo(
-            Map.of(
-                "rpc.system.name", "grpc",
-                "rpc.method", "etcdserverpb.KV/Put",
-                "rpc.response.status_code", "OK",
-                "server.address", "etcd.example",
-                "server.port", 2379L,
-                "rpc.system", "grpc",
-                "rpc.service", "etcdserverpb.KV",
-                "etcd.endpoint", ENDPOINT,
-                "etcd.attempts", 1L,
-                "etcd.outcome", "ok"));
+            Map.ofEntries(
+                Map.entry("rpc.system.name", "grpc"),
+                Map.entry("rpc.method", "etcdserverpb.KV/Put"),
+                Map.entry("rpc.status_code", "OK"),
+                Map.entry("server.address", "etcd.example"),
+                Map.entry("server.port", 2379L),
+                Map.entry("rpc.system", "grpc"),
+                Map.entry("rpc.service", "etcdserverpb.KV"),
+                Map.entry("rpc.response.status_code", "OK"),
+                Map.entry("etcd.endpoint", ENDPOINT),
+                Map.entry("etcd.attempts", 1L),
+                Map.entry("etcd.outcome", "ok")));
   }
 
   @Test
@@ -51,15 +52,18 @@ class OpenTelemetryObserverTest {
   @Test
   void aFailureHasAStatusCodeAndAType() {
     assertThat(attributes(ENDPOINT, new EtcdException(StatusCode.NOT_FOUND, null, "no lease")))
+        .containsEntry("rpc.status_code", "NOT_FOUND")
         .containsEntry("rpc.response.status_code", "NOT_FOUND")
         .containsEntry("error.type", "NOT_FOUND");
     assertThat(attributes(ENDPOINT, new IndeterminateException(StatusCode.UNAVAILABLE, null, "")))
         .containsEntry("error.type", "UNAVAILABLE")
         .containsEntry("etcd.outcome", "indeterminate");
     assertThat(attributes(ENDPOINT, new CancellationException()))
+        .containsEntry("rpc.status_code", "CANCELLED")
         .containsEntry("rpc.response.status_code", "CANCELLED")
         .containsEntry("error.type", "CANCELLED");
     assertThat(attributes(ENDPOINT, new IllegalStateException()))
+        .containsEntry("rpc.status_code", "UNKNOWN")
         .containsEntry("rpc.response.status_code", "UNKNOWN")
         .containsEntry("error.type", "java.lang.IllegalStateException");
   }
