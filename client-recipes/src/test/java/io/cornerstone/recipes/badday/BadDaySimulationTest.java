@@ -96,7 +96,19 @@ class BadDaySimulationTest {
                 .noneMatch(value -> day.app.done.stream().anyMatch(value::endsWith));
           }
           day.expectItWorks("after");
+          assertThat(day.site.sent.refusable(permittedPrefix(row)))
+              .as("gets beside a write that a member could refuse")
+              .isEmpty();
         });
+  }
+
+  /** No role of the manual is narrower than this for a recipe. */
+  private static String permittedPrefix(Row row) {
+    return switch (row.title()) {
+      case "schedule" -> "cornerstone/jobs/";
+      case "timers" -> Row.NAME + "!timers";
+      default -> Row.NAME;
+    };
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.auth.Permission;
+import io.cornerstone.testkit.simulation.SentTxns;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedMember;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
@@ -17,6 +18,7 @@ final class Site {
   private static final String PASSWORD = "password";
 
   final World world;
+  final SentTxns sent = new SentTxns();
   final Client admin;
   private final SimulatedCluster cluster;
   private final SimulatedMember member;
@@ -45,10 +47,11 @@ final class Site {
   }
 
   Client connect(SimulatedProcess process, String user) {
-    return hasAccessControl
-        ? process.connect(
-            cluster, ClientConfig.DEFAULT.withCredentials(new Credentials(user, PASSWORD)))
-        : process.connect(cluster);
+    ClientConfig config =
+        hasAccessControl
+            ? ClientConfig.DEFAULT.withCredentials(new Credentials(user, PASSWORD))
+            : ClientConfig.DEFAULT;
+    return sent.connect(world, process, cluster, config);
   }
 
   void pass(int seconds) {
