@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * for what is left and could not wait: it is compressed, or part of a stream. While others wait,
  * the request of a slow client steps aside, and that of a stalled one is refused.
  *
- * <p>The server needs {@link #TRACERS}. This must be the first interceptor that can delay a call.
+ * <p>The server needs {@link #TRACERS} and a direct executor. This must be the first interceptor
+ * that can delay a call.
  */
 public final class RequestBudget implements ServerInterceptor {
   /** Reports the bytes of each call as they arrive. */
@@ -101,6 +102,11 @@ public final class RequestBudget implements ServerInterceptor {
 
   private static final class Tracer extends ServerStreamTracer {
     private final boolean isLocal;
+
+    /**
+     * Set by the interceptor, and read by the transport. The direct executor runs both on one
+     * thread, and the interceptor before the first bytes. Another executor would race with them.
+     */
     private @Nullable RequestClaim claim;
 
     Tracer(boolean isLocal) {
