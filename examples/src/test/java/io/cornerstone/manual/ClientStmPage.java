@@ -3,7 +3,6 @@ package io.cornerstone.manual;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.stm.Stm;
 import io.cornerstone.client.stm.StmKey;
-import io.cornerstone.client.stm.StmResult;
 import java.util.concurrent.CompletableFuture;
 
 /** The code of {@code docs/reference/client-stm.md}. */
@@ -29,7 +28,6 @@ abstract class ClientStmPage extends Surroundings {
   void withFutures(StmKey<Long> anna) {
     CompletableFuture<Void> deposit =
         Stm.of(client)
-            .run(tx -> tx.get(anna).thenAccept(old -> tx.put(anna, old.orElse(0L) + 7)))
-            .thenApply(StmResult::orElseThrow);
+            .callAsync(tx -> tx.get(anna).thenAccept(old -> tx.put(anna, old.orElse(0L) + 7)));
   }
 }

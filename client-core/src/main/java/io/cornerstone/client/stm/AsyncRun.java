@@ -16,13 +16,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Runs the body of {@link Stm#run} or {@link Stm#dryRun} on the callback executor. */
+/** Runs a body that composes futures, such as that of {@link Stm#run}, on the callback executor. */
 record AsyncRun<T>(
     TransactionRun<T> run, Function<? super Transaction, ? extends CompletionStage<T>> body) {
-  CompletableFuture<StmResult<T>> start() {
-    MailboxFuture<StmResult<T>> result = new MailboxFuture<>(run.mailbox());
+  /**
+   * @param report makes the future's value from the outcome, or throws its failure
+   */
+  <R> CompletableFuture<R> start(Function<StmResult<T>, R> report) {
+    MailboxFuture<R> result = new MailboxFuture<>(run.mailbox());
     var unused = result.whenComplete((value, failure) -> run.close());
-    run.mailbox().deliver(result, () -> attempt(result));
+    run.mailbox().deliver(result, () -> attempt(result, report));
     return result;
   }
 
@@ -34,7 +37,7 @@ record AsyncRun<T>(
     return plan;
   }
 
-  private void attempt(CompletableFuture<StmResult<T>> result) {
+  private <R> void attempt(CompletableFuture<R> result, Function<StmResult<T>, R> report) {
     if (result.isDone()) {
       return;
     }
@@ -51,8 +54,11 @@ record AsyncRun<T>(
                     ClientFuture.unwrap(failure) instanceof CompactedException
                         ? completedFuture(run.compacted())
                         : failedFuture(failure));
-    Runnable retry = () -> after(run.nextTurn(), result, begun -> attempt(result));
-    after(outcome, result, last -> last.ifPresentOrElse(result::complete, retry));
+    Runnable retry = () -> after(run.nextTurn(), result, begun -> attempt(result, report));
+    after(
+        outcome,
+        result,
+        last -> last.ifPresentOrElse(end -> result.complete(report.apply(end)), retry));
   }
 
   private CompletableFuture<T> runBody(Attempt attempt) {

@@ -7,8 +7,9 @@ import java.util.List;
 
 /**
  * Every attempt of a transaction had a conflict. Nothing was written, so it is safe to repeat. The
- * message names the keys that have changed. From {@link StmResult#orElseThrow}, or if the server
- * cannot tell, it names all keys that the last attempt depended on.
+ * message names the keys that have changed. From {@link Stm#callAsync} and {@link
+ * StmResult#orElseThrow}, or if the server cannot tell, it names all keys that the last attempt
+ * depended on.
  */
 public final class ContendedException extends CornerstoneException {
   private static final long serialVersionUID = 1;

@@ -160,8 +160,21 @@ public final class Stm {
   }
 
   /**
+   * Runs a transaction whose body composes futures, and returns the result of the committed
+   * attempt. If every attempt has a conflict, the future fails with {@link ContendedException}, and
+   * nothing was written.
+   *
+   * <p>All else is as for {@link #run}: the rules for the body, the other failures, and cancelling.
+   * Unlike {@link #call}, it never joins an outer transaction.
+   */
+  public <T extends @Nullable Object> CompletableFuture<T> callAsync(
+      Function<? super Transaction, ? extends CompletionStage<T>> body) {
+    return new AsyncRun<T>(newRun(), requireNonNull(body, "body")).start(StmResult::orElseThrow);
+  }
+
+  /**
    * Runs a transaction whose body composes futures, on the callback executor. If every attempt has
-   * a conflict, the result is {@link StmResult.Contended}; see {@link StmResult#orElseThrow}. Any
+   * a conflict, the result is {@link StmResult.Contended}; {@link #callAsync} fails instead. Any
    * {@link io.cornerstone.client.CompactedException} of the body counts as a conflict, even if it
    * does not come from a read of the transaction.
    *
@@ -180,7 +193,7 @@ public final class Stm {
    */
   public <T> CompletableFuture<StmResult<T>> run(
       Function<? super Transaction, ? extends CompletionStage<T>> body) {
-    return new AsyncRun<T>(newRun(), requireNonNull(body, "body")).start();
+    return new AsyncRun<T>(newRun(), requireNonNull(body, "body")).start(Function.identity());
   }
 
   /**

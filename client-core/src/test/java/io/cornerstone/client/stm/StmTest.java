@@ -156,6 +156,56 @@ class StmTest {
     assertThatThrownBy(run::join).hasCause(failure);
   }
 
+  @Test
+  void callAsyncReturnsTheValueOfTheCommittedAttempt() {
+    store.kv.write("a", "1");
+    others.add(() -> store.kv.write("a", "5"));
+    CompletableFuture<String> value = stm(StmOptions.DEFAULT).callAsync(this::increment);
+    store.steps.run();
+    assertThat(value).isCompletedWithValue("6");
+
+    CompletableFuture<Void> none =
+        stm(StmOptions.DEFAULT)
+            .callAsync(tx -> tx.get(A).thenAccept(a -> tx.put(B, a.orElseThrow())));
+    store.steps.run();
+    assertThat(none).isCompleted();
+    assertThat(store.kv.now(B).orElseThrow().value()).isEqualTo(Bytes.of("6"));
+  }
+
+  @Test
+  void callAsyncFailsAfterTheLastAttempt() {
+    store.kv.write("a", "1");
+    others.add(() -> store.kv.write("a", "5"));
+    others.add(() -> store.kv.write("a", "7"));
+    CompletableFuture<String> value =
+        stm(StmOptions.DEFAULT.withAttemptsMax(2)).callAsync(this::increment);
+    store.steps.run();
+    assertThat(value.handle((done, failure) -> failure).join())
+        .isInstanceOf(ContendedException.class)
+        .hasMessageContaining("all 2 attempts");
+    assertThat(store.kv.now(A).orElseThrow().value()).isEqualTo(Bytes.of("7"));
+  }
+
+  @Test
+  void callAsyncFailsWithTheExceptionOfTheBody() {
+    IllegalStateException thrown = new IllegalStateException("made up");
+    CompletableFuture<String> value =
+        stm(StmOptions.DEFAULT).callAsync(tx -> CompletableFuture.failedFuture(thrown));
+    store.steps.run();
+    assertThat(value.handle((done, failure) -> failure).join()).isSameAs(thrown);
+  }
+
+  @Test
+  void aCancelledCallAsyncCommitsNothing() {
+    store.kv.write("a", "1");
+    CompletableFuture<String> value = stm(StmOptions.DEFAULT).callAsync(this::increment);
+    others.add(() -> value.cancel(false));
+    store.steps.run();
+    assertThat(value).isCancelled();
+    assertThat(store.kv.now(A).orElseThrow().value()).isEqualTo(Bytes.of("1"));
+    assertThat(backoff).isEmpty();
+  }
+
   private CompletionStage<String> increment(Transaction tx) {
     return tx.get(A)
         .thenApply(

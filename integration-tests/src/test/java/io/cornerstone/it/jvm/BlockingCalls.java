@@ -97,6 +97,7 @@ final class BlockingCalls {
           }
         });
     calls.put("Stm.call", name -> Stm.of(client).call(tx -> tx.get(name)));
+    calls.put("Stm.callAsync", name -> Stm.of(client).callAsync(tx -> tx.get(name)).join());
     calls.put("Stm.run", name -> Stm.of(client).run(tx -> tx.get(name)).join());
     calls.put("kit", name -> cluster.awaitLeader());
     calls.put(
