@@ -53,7 +53,7 @@ public interface Client extends Keyspace, AutoCloseable {
    * <p>The client connects on the first call, so this succeeds while the cluster is unreachable.
    *
    * @param endpoints members of one cluster: {@code http://host:port}, {@code host:port}, or
-   *     another form that {@link ClientConfig#withEndpoints} describes
+   *     another form that {@link ClientConfig#withEndpoints(List)} describes
    * @throws IllegalArgumentException if there is no endpoint, one is malformed, or one is a Unix
    *     socket on a platform without support for them
    */

@@ -11,6 +11,7 @@ import io.cornerstone.internal.text.Durations;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>{@code
  * ClientConfig config =
  *     ClientConfig.DEFAULT
- *         .withEndpoints(List.of("https://a:2379", "https://b:2379"))
+ *         .withEndpoints("https://a:2379", "https://b:2379")
  *         .withCredentials(new Credentials("anna", password))
  *         .withCallTimeout(Duration.ofSeconds(3));
  * }</pre>
@@ -196,6 +197,13 @@ public final class ClientConfig {
     }
     draft.endpoints.forEach(EndpointSpec::parse);
     return new ClientConfig(draft);
+  }
+
+  /** As {@link #withEndpoints(List)}, for endpoints that are not in a list. */
+  public ClientConfig withEndpoints(String first, String... more) {
+    List<String> all = new ArrayList<>(List.of(requireNonNull(first, "first")));
+    all.addAll(List.of(requireNonNull(more, "more")));
+    return withEndpoints(all);
   }
 
   /** Sets the deadline of calls without a timeout of their own, retries included. Default: 5 s. */
@@ -383,7 +391,7 @@ public final class ClientConfig {
     return keyPrefix;
   }
 
-  /** The endpoints. See {@link #withEndpoints}. */
+  /** The endpoints. See {@link #withEndpoints(List)}. */
   public List<String> endpoints() {
     return endpoints;
   }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -214,5 +215,23 @@ class ClientConfigTest {
     ClientConfig config = ClientConfig.DEFAULT.withCredentials(new Credentials("anna", "hidden"));
     assertThat(config.toString()).contains("anna").doesNotContain("hidden");
     assertThat(config.withEndpoints(List.of("a:1")).credentials()).isPresent();
+  }
+
+  @Test
+  void takesEndpointsWithoutAList() {
+    ClientConfig config = ClientConfig.DEFAULT.withKeyPrefix("shop/");
+    assertThat(config.withEndpoints("a:1").endpoints()).containsExactly("a:1");
+    ClientConfig several = config.withEndpoints("c:1, a:1", "b:1", "d:1");
+    assertThat(several.endpoints()).containsExactly("c:1", "a:1", "b:1", "d:1");
+    assertThat(several.keyPrefix()).isEqualTo("shop/");
+    assertThatThrownBy(() -> config.withEndpoints("")).hasMessageContaining("at least one");
+    assertThatThrownBy(() -> config.withEndpoints("a:1", "b")).hasMessageContaining("malformed");
+  }
+
+  @Test
+  void aMethodReferenceStillFindsTheFormWithAList() {
+    assertThat(Optional.of(List.of("a:1")).map(ClientConfig.DEFAULT::withEndpoints))
+        .map(ClientConfig::endpoints)
+        .contains(List.of("a:1"));
   }
 }
