@@ -239,7 +239,7 @@ final class Contexts {
         trust,
         rules,
         appliesCaLimits ? new CaLimits(List.of(trust.getAcceptedIssuers()), clock) : null,
-        new Revocations(reloaded(lists)));
+        new Revocations(lists));
   }
 
   private static X509ExtendedTrustManager trust(TlsSettings.Rules rules, InstantSource clock)

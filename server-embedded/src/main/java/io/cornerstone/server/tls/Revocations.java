@@ -4,7 +4,10 @@ import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.internal.input.Reloaded;
+import io.cornerstone.internal.input.Source;
+import java.io.IOException;
 import java.math.BigInteger;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509CRL;
 import java.security.cert.X509CRLEntry;
@@ -24,7 +27,8 @@ import javax.security.auth.x500.X500Principal;
  * So a later list counts only for its own issuer, and lifts no revocation.
  */
 final class Revocations {
-  private final Reloaded<List<X509CRL>> lists;
+  /** Holds no parsed list, since that takes over 500 bytes for each entry. */
+  private final Reloaded<List<Entry>> listed;
 
   /** From the lists that were read with the CA file. As in etcd, their issuer is not compared. */
   private final Set<BigInteger> initial;
@@ -33,25 +37,23 @@ final class Revocations {
   private final Set<Entry> later = new HashSet<>();
 
   @GuardedBy("this")
-  private List<X509CRL> lastRead;
+  private List<Entry> lastRead;
 
   private record Entry(X500Principal issuer, BigInteger serial) {}
 
-  Revocations(Reloaded<List<X509CRL>> lists) {
-    this.lists = lists;
-    this.lastRead = lists.get();
-    this.initial =
-        lastRead.stream()
-            .flatMap(Revocations::entries)
-            .map(Entry::serial)
-            .collect(toUnmodifiableSet());
+  Revocations(Source<List<X509CRL>> lists) throws IOException, GeneralSecurityException {
+    final Source.Reader<List<Entry>> reader =
+        () -> lists.reader().read().stream().flatMap(Revocations::entries).toList();
+    this.listed = Contexts.reloaded(new Source<>(lists.files(), reader));
+    this.lastRead = listed.get();
+    this.initial = lastRead.stream().map(Entry::serial).collect(toUnmodifiableSet());
   }
 
   /** Refuses a chain that contains a revoked certificate. */
   synchronized void check(X509Certificate[] chain) throws CertificateException {
-    final List<X509CRL> newest = lists.get();
+    final List<Entry> newest = listed.get();
     if (!newest.equals(lastRead)) {
-      later.addAll(newest.stream().flatMap(Revocations::entries).toList());
+      later.addAll(newest);
     }
     lastRead = newest;
     for (X509Certificate certificate : chain) {
