@@ -8,12 +8,16 @@ import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RequestOp;
 import io.cornerstone.protocol.TxnRequest;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Checks the operations of one caller against one {@link AccessState}. An operation passes the same
  * check on its own and at any depth of a transaction. A transaction needs the rights for both
  * branches, whichever runs. Failed checks throw {@link io.cornerstone.protocol.RefusedException}.
+ *
+ * <p>An instance serves one request, and is used before that request changes any lease.
  */
 public final class RequestCheck {
   /** Finds the keys that are attached to a lease. */
@@ -29,6 +33,9 @@ public final class RequestCheck {
   private final AccessState state;
   private final Identity caller;
   private final LeaseKeys leases;
+
+  /** The leases that have passed. Each put of a transaction may name one that has many keys. */
+  private final Set<Long> writableLeases = new HashSet<>();
 
   public RequestCheck(AccessState state, Identity caller, LeaseKeys leases) {
     this.state = state;
@@ -82,7 +89,7 @@ public final class RequestCheck {
   /** Checks whether the caller may write all keys that are attached to a lease. */
   public void writeLease(long leaseId) {
     state.checkLogin(caller);
-    if (state.hasAllRights(caller)) {
+    if (state.hasAllRights(caller) || writableLeases.contains(leaseId)) {
       return; // There may be many keys.
     }
     final Collection<ByteString> keys = leases.of(leaseId);
@@ -90,6 +97,7 @@ public final class RequestCheck {
       final Rights rights = rights();
       keys.forEach(key -> rights.checkWrite(key, SINGLE));
     }
+    writableLeases.add(leaseId);
   }
 
   /** Checks whether the caller may read all keys that are attached to some leases. */

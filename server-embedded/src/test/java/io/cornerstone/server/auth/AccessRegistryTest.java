@@ -11,10 +11,14 @@ import io.cornerstone.protocol.AuthUserAddRequest;
 import io.cornerstone.protocol.AuthUserGrantRoleRequest;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.Permission;
+import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.RequestOp;
 import io.cornerstone.protocol.TxnRequest;
 import io.cornerstone.server.mvcc.HeapEngine;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -117,6 +121,67 @@ class AccessRegistryTest {
     refused(
         EtcdError.PERMISSION_DENIED,
         () -> users.state().rights(identity("anna")).checkRead(bytes("a"), bytes("l")));
+  }
+
+  @Test
+  void checksEachLeaseOnceForEachTransaction() {
+    final List<Long> checked = new ArrayList<>();
+    final RequestCheck.LeaseKeys leases =
+        lease -> {
+          checked.add(lease);
+          return List.of(bytes("b"));
+        };
+    final Identity anna = annaWhoWritesFromAToF();
+    final TxnRequest.Builder txn = putsWithLeases(1, 2, 1).addFailure(put("a", 2));
+    txn.addFailureBuilder().setRequestTxn(putsWithLeases(1, 3));
+
+    new RequestCheck(users.state(), anna, leases).txn(txn.build());
+    assertThat(checked).containsExactly(1L, 2L, 3L);
+
+    new RequestCheck(users.state(), anna, leases).txn(putsWithLeases(1).build());
+    assertThat(checked).containsExactly(1L, 2L, 3L, 1L);
+  }
+
+  @Test
+  void aLeaseThatHasPassedPermitsNoOtherLeaseAndNoOtherKey() {
+    final RequestCheck.LeaseKeys leases = lease -> List.of(bytes(lease == 1 ? "b" : "z"));
+    final Identity anna = annaWhoWritesFromAToF();
+
+    for (RequestOp last : List.of(put("a", 2), put("z", 1))) {
+      final TxnRequest txn = putsWithLeases(1, 1).addFailure(last).build();
+      refused(
+          EtcdError.PERMISSION_DENIED,
+          () -> new RequestCheck(users.state(), anna, leases).txn(txn));
+    }
+  }
+
+  private Identity annaWhoWritesFromAToF() {
+    roles.add(AuthRoleAddRequest.newBuilder().setName("writer").build());
+    final Permission.Builder range =
+        Permission.newBuilder()
+            .setPermType(Permission.Type.WRITE)
+            .setKey(bytes("a"))
+            .setRangeEnd(bytes("f"));
+    roles.grant(
+        AuthRoleGrantPermissionRequest.newBuilder().setName("writer").setPerm(range).build());
+    add("root", "root");
+    add("anna", "writer");
+    users.enable();
+    return identity("anna");
+  }
+
+  private static TxnRequest.Builder putsWithLeases(long... leases) {
+    final TxnRequest.Builder txn = TxnRequest.newBuilder();
+    for (long lease : leases) {
+      txn.addSuccess(put("a" + txn.getSuccessCount(), lease));
+    }
+    return txn;
+  }
+
+  private static RequestOp put(String key, long lease) {
+    return RequestOp.newBuilder()
+        .setRequestPut(PutRequest.newBuilder().setKey(bytes(key)).setLease(lease))
+        .build();
   }
 
   private void grant(String role, String key, String end) {
