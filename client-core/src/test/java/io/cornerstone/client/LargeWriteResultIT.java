@@ -82,13 +82,39 @@ class LargeWriteResultIT {
 
   @Test
   void theRefusalOfALargeRequestWaitsForNoCheck() {
-    refuseDeletes("grpc: received message larger than max (3 vs. 2)");
+    refuseDeletes("grpc: received message larger than max (5 vs. 2)"); // The request has 5 bytes.
     AtomicInteger gets = new AtomicInteger();
     answerGets(request -> gets.incrementAndGet() > 0);
 
     assertThatThrownBy(delete(Duration.ofSeconds(30))::join)
         .hasCauseExactlyInstanceOf(EtcdException.class);
     assertThat(gets).hasValue(0);
+  }
+
+  @Test
+  void aResponseThatIsTooLargeForAProxyIsNoRefusal() {
+    refuseDeletes("grpc: received message larger than max (5000 vs. 2000)");
+    answerGets(request -> true);
+
+    assertThatThrownBy(delete(Duration.ofSeconds(30))::join)
+        .hasCauseInstanceOf(IndeterminateException.class);
+  }
+
+  @Test
+  void aReadWhoseRequestIsTooLargeIsNotRepeatedInPages() {
+    AtomicInteger gets = new AtomicInteger();
+    for (FakeEtcd member : members) {
+      member.onGet =
+          (request, answer) -> {
+            gets.incrementAndGet();
+            String text = "gRPC message exceeds maximum size 2: " + request.getSerializedSize();
+            answer.onError(Status.RESOURCE_EXHAUSTED.withDescription(text).asException());
+          };
+    }
+
+    assertThatThrownBy(client.kv().get(KeyRange.prefix("k"))::join)
+        .hasCauseExactlyInstanceOf(EtcdException.class);
+    assertThat(gets).hasValue(1);
   }
 
   private static boolean isCheck(RangeRequest request) {

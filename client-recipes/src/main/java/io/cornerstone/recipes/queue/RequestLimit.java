@@ -32,8 +32,7 @@ final class RequestLimit {
   /** Lowers the limit if a request with so many items was too long, and returns whether it has. */
   boolean lowerAfter(Throwable failure, int items) {
     boolean isTooLong =
-        Failures.is(failure, EtcdError.TOO_MANY_OPS)
-            || Failures.is(failure, EtcdError.REQUEST_TOO_LARGE);
+        Failures.is(failure, EtcdError.TOO_MANY_OPS) || Failures.isTooLarge(failure);
     if (!isTooLong || items <= 1) {
       return false;
     }

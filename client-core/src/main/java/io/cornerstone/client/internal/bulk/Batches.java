@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.internal.text.SizeErrors;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.StatusCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -100,9 +100,7 @@ final class Batches {
       entriesMax = batch.size() / 2;
       return true;
     }
-    boolean exceedsGrpcLimit =
-        error == null && refusal.code() == StatusCode.RESOURCE_EXHAUSTED && !refusal.isTransient();
-    if (error == EtcdError.REQUEST_TOO_LARGE || exceedsGrpcLimit) {
+    if (SizeErrors.isRequestTooLarge(refusal)) {
       bytesMax = batch.stream().mapToLong(Batches::bytesOf).sum() / 2;
       return true;
     }

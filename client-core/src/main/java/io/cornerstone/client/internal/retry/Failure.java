@@ -1,12 +1,15 @@
 package io.cornerstone.client.internal.retry;
 
+import com.google.protobuf.MessageLite;
 import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.internal.text.SizeErrors;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -71,14 +74,6 @@ public record Failure(FailureKind kind, StatusCode code, @Nullable EtcdError err
           "Encountered end-of-stream mid-frame",
           "error reading from server");
 
-  /** The client rejected an answer because of its size. A retry would have the same result. */
-  private static final String CLIENT_RECEIVE_LIMIT = "gRPC message exceeds maximum size";
-
-  private static final String SERVER_RECEIVE_LIMIT = "grpc: received message larger than max";
-
-  /** etcd's gRPC proxy does not forward a request of the size that follows. */
-  private static final String PROXY_SEND_LIMIT = "trying to send message larger than max (";
-
   // Refusals of a Cornerstone server before a call begins. The limit follows.
   private static final String NO_ROOM_FOR_CALL = "etcdserver: too many requests: ";
   private static final String NO_ROOM_FOR_STREAM = "etcdserver: too many streams: ";
@@ -108,9 +103,11 @@ public record Failure(FailureKind kind, StatusCode code, @Nullable EtcdError err
     if (error != null) {
       return kindOfError(error);
     }
-    if (REFUSING.contains(code)
-        || (code == StatusCode.RESOURCE_EXHAUSTED && text.startsWith(SERVER_RECEIVE_LIMIT))) {
+    if (REFUSING.contains(code)) {
       return FailureKind.REFUSED;
+    }
+    if (SizeErrors.isReceiveLimitOfGo(code, text)) {
+      return FailureKind.REFUSED; // For a stream. A unary call goes on to ofRequest.
     }
     return PASSING.contains(code) || isBrokenConnection(text)
         ? FailureKind.UNKNOWN_OUTCOME
@@ -118,8 +115,7 @@ public record Failure(FailureKind kind, StatusCode code, @Nullable EtcdError err
   }
 
   private static boolean isBrokenConnection(String text) {
-    return !text.contains(CLIENT_RECEIVE_LIMIT)
-        && BROKEN_CONNECTION.stream().anyMatch(text::startsWith);
+    return !SizeErrors.namesLimit(text) && BROKEN_CONNECTION.stream().anyMatch(text::startsWith);
   }
 
   private static FailureKind kindOfError(EtcdError error) {
@@ -134,14 +130,20 @@ public record Failure(FailureKind kind, StatusCode code, @Nullable EtcdError err
   }
 
   /**
-   * Returns a refusal if this says that a request of this size was too large. A proxy can use the
-   * same words for a response, so only the size tells them apart.
+   * Decides whether a size limit of gRPC has stopped this request, or the response after the
+   * request was applied. A proxy uses the same words for both, so only the size tells them apart.
    */
-  public Failure ofRequestSize(int bytes) {
-    boolean isOfRequest =
-        (text.startsWith(CLIENT_RECEIVE_LIMIT) && text.endsWith(": " + bytes))
-            || text.startsWith(PROXY_SEND_LIMIT + bytes + " vs. ");
-    return isOfRequest ? new Failure(FailureKind.REFUSED, code, error, text) : this;
+  public Failure ofRequest(MessageLite request) {
+    OptionalLong named = SizeErrors.messageBytes(code, text);
+    if (named.isEmpty()) {
+      return this;
+    }
+    boolean isSizeOfRequest = named.getAsLong() == request.getSerializedSize();
+    // A proxy with a namespace makes the request longer.
+    boolean isBeyondAnyResponse = named.getAsLong() > ResponseSizes.bytesMax(request);
+    return isSizeOfRequest || isBeyondAnyResponse
+        ? new Failure(FailureKind.REFUSED, code, error, SizeErrors.ofRequest(text))
+        : new Failure(FailureKind.UNKNOWN_OUTCOME_FINAL, code, error, text);
   }
 
   /** This failure, with the text of a later one appended. */
@@ -154,9 +156,9 @@ public record Failure(FailureKind kind, StatusCode code, @Nullable EtcdError err
     return error == EtcdError.REQUEST_TOO_MANY_REQUESTS;
   }
 
-  /** Whether a smaller response may be served. Memory and message limits have no error of etcd. */
-  public boolean isTooLarge() {
-    return code == StatusCode.RESOURCE_EXHAUSTED && error == null;
+  /** Whether a smaller response may be served. A write may have been applied. */
+  public boolean isResponseTooLarge() {
+    return SizeErrors.isResponseTooLarge(code, error, text);
   }
 
   /** Whether the request may be sent again at once, to another member. */

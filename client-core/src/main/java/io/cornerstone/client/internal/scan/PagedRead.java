@@ -9,6 +9,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.OpResult;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.SizeErrors;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.ArrayList;
@@ -116,11 +117,9 @@ public final class PagedRead<R> {
                 .thenCompose(counts -> read.filled(txn, counts, counts.revision())));
   }
 
-  /** Whether less data may be served. A memory budget and a message limit have no error of etcd. */
+  /** Whether less data may be served. */
   static boolean isTooLarge(Throwable failure) {
-    return cause(failure) instanceof EtcdException e
-        && e.code() == StatusCode.RESOURCE_EXHAUSTED
-        && e.error().isEmpty();
+    return cause(failure) instanceof EtcdException e && SizeErrors.isResponseTooLarge(e);
   }
 
   static boolean is(Throwable failure, EtcdError error) {

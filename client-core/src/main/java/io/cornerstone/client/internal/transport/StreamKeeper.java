@@ -283,7 +283,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       tokenRejected(stream, failure);
       return;
     }
-    if (failure.isTooLarge()) {
+    if (failure.isResponseTooLarge()) {
       handler.onTooLarge(stream.endpoint + ": " + failure.text());
     }
     if (failure.kind() != FailureKind.REFUSED) {

@@ -222,9 +222,8 @@ final class UnaryCall<Q, P, R> {
     if (abandoned) {
       return; // The user has cancelled the call.
     }
-    Failure failure =
-        Statuses.failure(attempt.endpoint, attempt.mark.isSent(), status)
-            .ofRequestSize(request instanceof MessageLite sent ? sent.getSerializedSize() : -1);
+    Failure reported = Statuses.failure(attempt.endpoint, attempt.mark.isSent(), status);
+    Failure failure = request instanceof MessageLite sent ? reported.ofRequest(sent) : reported;
     if (!withoutToken && transport.tokens().isRejected(attempt.token, failure.error())) {
       transport.tokens().discard(attempt.token);
       transport.env().loop().execute(() -> retryWithNewToken(failure, attempt.endpoint));
@@ -249,7 +248,7 @@ final class UnaryCall<Q, P, R> {
       fail(failure, endpoint);
     } else if (failure.isOverload()) {
       transport.env().loop().execute(() -> retryWhenLessBusy(failure, endpoint));
-    } else if (failure.isTooLarge() && ifTooLarge != null) {
+    } else if (failure.isResponseTooLarge() && ifTooLarge != null) {
       fallBack(ifTooLarge, failure, endpoint);
     } else if (failure.error() == EtcdError.LEASE_NOT_FOUND && pool.size() > 1) {
       // This refusal ends sessions, so it must not come from another cluster.
@@ -320,7 +319,7 @@ final class UnaryCall<Q, P, R> {
   private void fallBack(Transport.Fallback<R> fallback, Failure refusal, Endpoint endpoint) {
     countEnd(); // The fallback makes calls of its own.
     Runnable start = () -> fallback.start(future, deadline, exception(refusal, endpoint));
-    if (spec.isWrite() && refusal.kind() != FailureKind.REFUSED && pool.size() > 1) {
+    if (spec.isWrite() && pool.size() > 1) {
       transport.history().applied(request);
       checkCluster(refusal, endpoint, Verdict.CURRENT, start);
     } else {

@@ -172,19 +172,6 @@ class FailureTest {
     assertThat(failure.mayRetry(false)).isFalse();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "gRPC message exceeds maximum size 40: 50, REFUSED",
-    "gRPC message exceeds maximum size 40: 150, UNKNOWN_OUTCOME_FINAL",
-    "trying to send message larger than max (50 vs. 40), REFUSED",
-    "trying to send message larger than max (500 vs. 50), UNKNOWN_OUTCOME_FINAL",
-    "grpc: trying to send message larger than max (50 vs. 40), UNKNOWN_OUTCOME_FINAL",
-  })
-  void tellsALargeRequestFromALargeResponse(String text, FailureKind kind) {
-    Failure failure = Failure.of(true, StatusCode.RESOURCE_EXHAUSTED, text);
-    assertThat(failure.ofRequestSize(50).kind()).isEqualTo(kind);
-  }
-
   @Test
   void exceptionHasTheCompactedRevision() {
     EtcdException exception = of(EtcdError.COMPACTED).toException(false, 12, "Range");

@@ -1,7 +1,7 @@
 package io.cornerstone.recipes.internal.plumbing;
 
 import io.cornerstone.client.EtcdException;
-import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.internal.text.SizeErrors;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.List;
@@ -71,16 +71,9 @@ public final class Failures {
     return has(failure, StatusCode.PERMISSION_DENIED);
   }
 
-  /**
-   * Whether the request exceeds the limit of etcd, or the slightly higher one of its gRPC server.
-   */
+  /** Whether the request was refused for its own size, so that a smaller one may be sent. */
   public static boolean isTooLarge(Throwable failure) {
-    return is(failure, EtcdError.REQUEST_TOO_LARGE)
-        || (unwrap(failure) instanceof EtcdException e
-            && e.code() == StatusCode.RESOURCE_EXHAUSTED
-            && e.error().isEmpty()
-            && !e.isTransient()
-            && !(e instanceof IndeterminateException));
+    return unwrap(failure) instanceof EtcdException e && SizeErrors.isRequestTooLarge(e);
   }
 
   /** Whether no member has answered the call. */
