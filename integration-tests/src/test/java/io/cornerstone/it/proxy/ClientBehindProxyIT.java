@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.DeleteOptions;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.Watcher;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +62,30 @@ class ClientBehindProxyIT extends ProxyFixture {
         .hasCauseInstanceOf(IndeterminateException.class)
         .hasMessageContaining("memory-budget-bytes");
     assertThat(client.kv().get(KeyRange.all()).join().count()).isZero();
+  }
+
+  /** gRPC refuses the request at the member and the response at the proxy in the same words. */
+  @Test
+  void theProxyTellsALargeResponseFromARequestThatExceedsTheSameLimitOfTheMember() {
+    int messageBytesMax = 1 << 20;
+    Chain chain =
+        chain(
+            ONE.withFlags("--max-request-bytes=" + messageBytesMax / 2),
+            CACHING.withResponseBytesMax(messageBytesMax).withNamespace("in/"));
+    Client client = clientBelowA(chain);
+    Map<String, String> entries = new HashMap<>();
+    IntStream.range(0, 3).forEach(i -> entries.put("k" + i, "x".repeat(400_000)));
+    client.kv().putAll(entries).join();
+
+    assertThatThrownBy(client.kv().delete(KeyRange.all(), WITH_PREVIOUS)::join)
+        .cause()
+        .isInstanceOf(IndeterminateException.class)
+        .hasMessageStartingWith(
+            "grpc-proxy: the request was executed, but its response exceeds the 1048576 bytes of --max-recv-bytes");
+    assertThat(client.kv().get(KeyRange.all()).join().count()).isZero();
+    assertThatThrownBy(client.kv().put("k", "x".repeat(messageBytesMax))::join)
+        .hasCauseExactlyInstanceOf(EtcdException.class)
+        .hasMessageNotContaining("was executed");
   }
 
   private Client clientBelowA(Chain chain) {

@@ -55,6 +55,12 @@ public final class ResponseLimit implements ClientInterceptor {
         super.start(
             new SimpleForwardingClientCallListener<>(listener) {
               @Override
+              public void onHeaders(Metadata received) {
+                arrival.hasBegun = true;
+                super.onHeaders(received);
+              }
+
+              @Override
               public void onClose(Status status, Metadata trailers) {
                 super.onClose(arrival.explain(status), trailers);
               }
@@ -68,6 +74,7 @@ public final class ResponseLimit implements ClientInterceptor {
   private final class Arrival extends ClientStreamTracer.Factory {
     private final int bytesMax;
     private volatile @Nullable ClientCall<?, ?> call;
+    private volatile boolean hasBegun;
     private volatile boolean isDropped;
 
     Arrival(int bytesMax) {
@@ -80,15 +87,22 @@ public final class ResponseLimit implements ClientInterceptor {
             "grpc-proxy: the request was executed, but the arriving responses exceed "
                 + memory.describe(2 * unaryBytesMax, "them"));
       }
+      // A member with the same limit refuses a request in the same words, but before any headers.
       final boolean isOwnLimit =
-          bytesMax < settingBytes
+          hasBegun
               && Wire.isOversized(status)
-              && String.valueOf(status.getDescription()).contains("size " + bytesMax);
-      return isOwnLimit
-          ? status.augmentDescription(
-              "grpc-proxy: the request was executed, but its response exceeds "
-                  + memory.describe(bytesMax, "one response"))
-          : status;
+              && String.valueOf(status.getDescription()).contains("size " + bytesMax + ":");
+      if (!isOwnLimit) {
+        return status;
+      }
+      final String limit =
+          bytesMax < settingBytes
+              ? memory.describe(bytesMax, "one response")
+              : "the " + bytesMax + " bytes of --max-recv-bytes";
+      // Our words come first, since clients take gRPC's words at the start for a refused request.
+      return status.withDescription(
+          "grpc-proxy: the request was executed, but its response exceeds %s: %s"
+              .formatted(limit, status.getDescription()));
     }
 
     @Override
