@@ -12,6 +12,7 @@ import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.Follower;
 import io.cornerstone.recipes.coordinator.internal.LiveCopy;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.internal.plumbing.FirstValueListener;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -28,6 +29,10 @@ import java.util.function.Supplier;
  * <p>A coordinator always follows about 200 services and configurations. It stops following a
  * further one while that is idle and has no listener; the next call then reads it again, and waits
  * for at most a second.
+ *
+ * <p>In an outage, or if the stored value is invalid, an object keeps its last valid value, also
+ * after an idle time. A new lookup gets that value if the coordinator still follows the key with
+ * the same codec object and default. Otherwise it gets the default.
  *
  * @param <T> the type of the configuration
  */
@@ -73,7 +78,11 @@ public final class CoordinatedConfig<T> implements Supplier<T> {
     return config.onChange(listener);
   }
 
-  /** The asynchronous recipe. It follows the key until the coordinator closes it. */
+  /**
+   * The asynchronous recipe. It follows the key until the coordinator closes it. It knows only the
+   * values that it has read itself, so it can have the default while {@link #get} has an earlier
+   * valid value.
+   */
   public LiveConfig<T> async() {
     return config.keep();
   }
@@ -88,6 +97,13 @@ public final class CoordinatedConfig<T> implements Supplier<T> {
     @Override
     public CompletableFuture<?> ready(LiveConfig<T> config) {
       return config.ready();
+    }
+
+    @Override
+    public CompletableFuture<?> valid(LiveConfig<T> config) {
+      CompletableFuture<T> first = new ParkingFuture<>();
+      Registration unused = config.listen((FirstValueListener<T>) first::complete);
+      return first;
     }
 
     /** Once it is ready, the recipe tries again by itself. */

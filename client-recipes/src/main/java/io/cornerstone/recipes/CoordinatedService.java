@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.Follower;
 import io.cornerstone.recipes.coordinator.internal.LiveCopy;
@@ -32,6 +33,9 @@ import java.util.function.Consumer;
  * <p>A coordinator always follows about 200 services and configurations. It stops following a
  * further one while that is idle and has no listener; the next call then reads it again, and waits
  * for at most a second.
+ *
+ * <p>In an outage, a new lookup gets the last known instances if the coordinator still follows the
+ * service with the same codec object. Otherwise it gets none.
  *
  * @param <T> the type of the description of an instance
  */
@@ -124,6 +128,12 @@ public final class CoordinatedService<T> {
     @Override
     public CompletableFuture<?> ready(ServiceView<T> view) {
       return view.ready();
+    }
+
+    /** A view leaves out invalid instances, and the rest is a valid list. */
+    @Override
+    public CompletableFuture<?> valid(ServiceView<T> view) {
+      return ParkingFuture.completedFuture(null);
     }
 
     @Override

@@ -327,7 +327,8 @@ public final class Coordinator implements AutoCloseable {
 
   /**
    * Follows the configuration in a key. Waits for a stored value at most for one call timeout. The
-   * default applies until a valid value is known, and while the key does not exist.
+   * default applies until a valid value is known, also from an {@linkplain CoordinatedConfig
+   * earlier lookup}, and while the key does not exist.
    */
   public <T> CoordinatedConfig<T> config(String key, Codec<T> codec, T defaultValue)
       throws InterruptedException {

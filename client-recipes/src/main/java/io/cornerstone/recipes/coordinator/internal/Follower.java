@@ -12,7 +12,8 @@ import java.util.function.Supplier;
  * A copy of keys in memory, such as a configuration, for an object that users never close. An
  * application usually keeps a few such objects in fields, so a coordinator keeps about its first
  * 200 copies up to date at all times. It closes each further copy when that is idle, and reads it
- * again at the next use. So any number of names takes bounded memory.
+ * again at the next use. So any number of names takes bounded memory. Each new copy falls back on
+ * the last value of the one before it, which this object or the coordinator still has.
  *
  * @param <V> the recipe that has the copy
  * @param <T> its value
@@ -25,7 +26,6 @@ public final class Follower<V, T> {
   private final LiveCopy.Source<V, T> source;
   private final SharedStates.Handle<LiveCopy<V, T>> handle;
   private volatile LiveCopy<V, T> known;
-  private volatile LiveCopy<V, T> awaited; // It replaces the known copy when its keys are read.
 
   private Follower(
       Context context,
@@ -36,7 +36,6 @@ public final class Follower<V, T> {
     this.source = source;
     this.handle = handle;
     this.known = first;
-    this.awaited = first;
   }
 
   /**
@@ -55,6 +54,9 @@ public final class Follower<V, T> {
     context.waits().settleRead(first.answered(), first);
     SharedStates.Handle<LiveCopy<V, T>> handle =
         context.states().handle(key, opener, Follower::close);
+    if (!first.hasOwnReading()) {
+      handle.allOpen().forEach(first::fallBackOn);
+    }
     handle.adopt(first, first.read().isDone(), WEIGHT + name.length());
     return new Follower<>(context, source, handle, first);
   }
@@ -64,7 +66,7 @@ public final class Follower<V, T> {
     return ParkingFuture.completedFuture(null);
   }
 
-  /** The current copy, or the last one while the cluster does not answer. */
+  /** The current copy, or the last one while the cluster serves no valid value. */
   public V current() {
     if (!context.states().isClosed()) {
       LiveCopy<V, T> copy = handle.get();
@@ -72,7 +74,7 @@ public final class Follower<V, T> {
         awaitRead(copy);
       }
     }
-    return known.recipe();
+    return known.shown();
   }
 
   /** The value of the {@linkplain #current current} copy. */
@@ -81,14 +83,9 @@ public final class Follower<V, T> {
   }
 
   private void awaitRead(LiveCopy<V, T> copy) {
-    if (copy != awaited) {
-      awaited = copy;
-      var unused = copy.read().thenRun(() -> known = copy);
-    }
+    copy.fallBackOn(known);
     copy.awaitAnswer();
-    if (copy.read().isDone()) {
-      known = copy;
-    }
+    known = copy;
   }
 
   /** Keeps the copy open until the coordinator is closed. */
@@ -110,7 +107,7 @@ public final class Follower<V, T> {
   /** Reports the current value, and then each change. */
   public Registration follow(Consumer<? super T> listener) {
     context.lifecycle().requireOpen();
-    return listen(copy -> copy.follow(source.get(known.recipe()), listener));
+    return listen(copy -> copy.follow(source.get(known.shown()), listener));
   }
 
   /** Adds a listener, and keeps the copy open as long as that. */

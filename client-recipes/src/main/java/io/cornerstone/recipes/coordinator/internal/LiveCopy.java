@@ -1,5 +1,8 @@
 package io.cornerstone.recipes.coordinator.internal;
 
+import static java.util.Objects.requireNonNull;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
@@ -19,7 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A service or a configuration in memory, with its listeners. When the cluster refuses the
- * asynchronous recipe, this object keeps the last value and opens the recipe again.
+ * asynchronous recipe, this object keeps the last value and opens the recipe again. Until it has
+ * read a valid value itself, it shows the latest one of the copies that it {@linkplain #fallBackOn
+ * falls back on}.
  *
  * @param <V> the asynchronous recipe
  * @param <T> its value
@@ -44,7 +49,14 @@ public final class LiveCopy<V, T> implements Registration {
 
   private volatile V recipe; // The last one that was read, or else the first.
   private volatile boolean isClosed;
-  private @Nullable T value; // Null until a recipe was read. Only steps use it.
+  private volatile @Nullable Reading<V, T> last; // Of this copy, or else of an earlier one.
+  private @Nullable T value; // What the listeners got last. Only steps use it.
+
+  @GuardedBy("this")
+  private boolean hasOwnReading;
+
+  /** A valid value, the recipe that has read it, and when. */
+  private record Reading<V, T>(V recipe, T value, long nanos) {}
 
   /** The operations of one kind of recipe. None of them blocks. */
   public interface Source<V, T> {
@@ -52,6 +64,9 @@ public final class LiveCopy<V, T> implements Registration {
 
     /** Completes when the recipe has read its keys; fails if the cluster refuses that. */
     CompletableFuture<?> ready(V recipe);
+
+    /** Completes before the recipe reports anything but a stand-in for an invalid value. */
+    CompletableFuture<?> valid(V recipe);
 
     /** Fails when the recipe gives up. */
     CompletableFuture<?> ended(V recipe);
@@ -91,6 +106,37 @@ public final class LiveCopy<V, T> implements Registration {
 
   V recipe() {
     return recipe;
+  }
+
+  /** The recipe with the value to show, which may be that of an earlier copy. */
+  V shown() {
+    Reading<V, T> reading = last;
+    return reading != null ? reading.recipe() : recipe;
+  }
+
+  synchronized boolean hasOwnReading() {
+    return hasOwnReading;
+  }
+
+  /** Takes the last value of another copy, unless this one has its own or a later one. */
+  void fallBackOn(LiveCopy<V, T> other) {
+    Reading<V, T> offered = other.last;
+    if (offered != null && takeIfLater(offered)) {
+      steps.execute(() -> report(requireNonNull(last).value()));
+    }
+  }
+
+  private synchronized boolean takeIfLater(Reading<V, T> offered) {
+    if (hasOwnReading || (last != null && offered.nanos() - last.nanos() <= 0)) {
+      return false;
+    }
+    last = offered;
+    return true;
+  }
+
+  private synchronized void takeOwn(Reading<V, T> reading) {
+    hasOwnReading = true;
+    last = reading;
   }
 
   /** Completes with the first answer of the cluster; fails if that is a refusal. */
@@ -183,23 +229,43 @@ public final class LiveCopy<V, T> implements Registration {
 
     void start() {
       attempt.put(() -> source.close(opened));
-      Immediate<T> listener = next -> steps.execute(() -> changed(next));
+      CompletableFuture<?> valid = source.valid(opened);
+      Immediate<T> listener =
+          next -> {
+            if (valid.isDone()) {
+              steps.execute(() -> changed(next));
+            }
+          };
       Registration unused = source.listen(opened, listener); // It ends with the recipe.
       // The value is taken outside of a step, because that can run the user's codec.
       steps.whenDone(
-          source.ready(opened).thenApply(ready -> source.get(opened)), this::ready, this::refused);
+          source.ready(opened).thenApply(ready -> takeFirst(valid)), this::ready, this::refused);
+    }
+
+    /** Returns what the recipe shows now, and passes on its first valid value when there is one. */
+    private T takeFirst(CompletableFuture<?> valid) {
+      steps.whenDone(valid.thenApply(any -> source.get(opened)), this::first, this::refused);
+      return source.get(opened);
     }
 
     private void changed(T next) {
       hasValue = true;
       recipe = opened;
+      takeOwn(new Reading<>(opened, next, Environment.of(client).nanos()));
       report(next);
     }
 
     /** The recipe does not report an empty service, or what it has read before the listener. */
-    private void ready(T first) {
+    private void first(T first) {
       if (!hasValue) {
         changed(first);
+      }
+    }
+
+    private void ready(T shown) {
+      recipe = opened;
+      if (value == null) {
+        report(shown); // The stored value is invalid, and there is no earlier one.
       }
       steps.deliver(
           () -> {

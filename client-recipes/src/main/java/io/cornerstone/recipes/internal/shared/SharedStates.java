@@ -210,6 +210,14 @@ public final class SharedStates {
       return Optional.ofNullable(last).filter(entry -> entry.isOpen).map(entry -> entry.state);
     }
 
+    /** All open states with this key, also replaced ones. It looks at the states of all keys. */
+    @SuppressWarnings("unchecked") // The key determines the type.
+    public List<V> allOpen() {
+      synchronized (lock) {
+        return open.stream().filter(one -> one.key.equals(key)).map(one -> (V) one.state).toList();
+      }
+    }
+
     /** Closes the state now. The next use opens it again. */
     @CanIgnoreReturnValue
     public CompletableFuture<?> discard() {

@@ -1,0 +1,286 @@
+package io.cornerstone.recipes.badday;
+
+import static io.cornerstone.client.codec.Codec.DECIMAL;
+import static io.cornerstone.client.codec.Codec.UTF8;
+import static io.cornerstone.recipes.badday.Row.NAME;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.CoordinatedConfig;
+import io.cornerstone.recipes.CoordinatedService;
+import io.cornerstone.testkit.simulation.Simulation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a second lookup and an idle object show while the cluster serves no valid value. */
+class LastValueSimulationTest {
+  private static final long DEFAULT = 4;
+  private static final int IDLE_SECONDS = 11;
+
+  private final List<Object> calls = new ArrayList<>();
+
+  private interface Script {
+    void run(Scene scene) throws Exception;
+  }
+
+  private record Scene(Site site, Instance app) {
+    CoordinatedConfig<Long> lookUp() throws InterruptedException {
+      return app.coordinator.config(NAME, DECIMAL, DEFAULT);
+    }
+
+    /** Only a thread of the instance waits until an idle object has read its key again. */
+    long get(CoordinatedConfig<Long> config) {
+      AtomicLong value = new AtomicLong();
+      site.world.await(app.onThread(() -> value.set(config.get())));
+      return value.get();
+    }
+
+    void put(String value) {
+      site.world.await(site.admin.kv().put(NAME, value));
+      site.pass(1);
+    }
+
+    void delete(String key) {
+      site.world.await(site.admin.kv().delete(key));
+      site.pass(1);
+    }
+
+    void heal() {
+      site.world.heal();
+      site.pass(20);
+    }
+
+    /** Uses up the weight of the copies that are never idle; a long name weighs more. */
+    void crowd() throws InterruptedException {
+      for (int i = 0; i < 16; i++) {
+        app.coordinator.config((char) ('a' + i) + "x".repeat(4096 - 256 - 1), DECIMAL, DEFAULT);
+      }
+    }
+  }
+
+  private static void run(Script script) {
+    run(false, script);
+  }
+
+  private static void run(boolean hasAccessControl, Script script) {
+    Simulation.run(
+        1,
+        world -> {
+          Site site = new Site(world, hasAccessControl);
+          script.run(new Scene(site, new Instance(site, "app", "app", 0)));
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void laterLookupsOfAnInvalidValueHaveTheLastValidOne(boolean hasListener) {
+    run(
+        scene -> {
+          scene.put("8");
+          CoordinatedConfig<Long> first = scene.lookUp();
+          if (hasListener) {
+            first.onChange(calls::add);
+          }
+          scene.put("bad");
+
+          assertThat(scene.lookUp().get()).isEqualTo(8);
+          assertThat(scene.lookUp().get()).isEqualTo(8);
+          assertThat(first.get()).isEqualTo(8);
+          scene.site.pass(1);
+          assertThat(calls).isEmpty();
+        });
+  }
+
+  @Test
+  void anObjectThatHasMissedLookupsHasTheLatestValidValue() {
+    run(
+        scene -> {
+          scene.put("8");
+          CoordinatedConfig<Long> first = scene.lookUp();
+          scene.lookUp();
+          scene.put("9");
+          scene.put("bad");
+          scene.lookUp();
+
+          assertThat(first.get()).isEqualTo(9);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"deleted", "4", "8", "9"})
+  void theNextValidValueOrADeletionEndsTheFallback(String next) {
+    run(
+        scene -> {
+          scene.put("8");
+          scene.lookUp();
+          scene.put("bad");
+          CoordinatedConfig<Long> second = scene.lookUp();
+          List<Long> followed = new ArrayList<>();
+          second.follow(followed::add);
+          second.onChange(calls::add);
+          scene.put("worse");
+          long expected = next.equals("deleted") ? DEFAULT : Long.parseLong(next);
+          if (next.equals("deleted")) {
+            scene.delete(NAME);
+          } else {
+            scene.put(next);
+          }
+          scene.put("bad");
+
+          assertThat(second.get()).isEqualTo(expected);
+          assertThat(scene.lookUp().get()).isEqualTo(expected);
+          assertThat(calls).isEqualTo(expected == 8 ? List.of() : List.of(expected));
+          assertThat(followed).isEqualTo(expected == 8 ? List.of(8L) : List.of(8L, expected));
+        });
+  }
+
+  @Test
+  void aSecondLookupInAnOutageHasTheLastValueAtOnce() {
+    run(
+        scene -> {
+          scene.put("8");
+          scene.lookUp();
+          scene.site.disconnect(scene.app);
+          scene.site.pass(20);
+          scene.lookUp();
+          Duration before = scene.site.world.elapsed();
+          CoordinatedConfig<Long> again = scene.lookUp();
+
+          assertThat(scene.get(again)).isEqualTo(8);
+          assertThat(scene.site.world.elapsed().minus(before)).isLessThan(Duration.ofMillis(100));
+          again.follow(calls::add);
+          scene.put("9");
+          scene.heal();
+          assertThat(again.get()).isEqualTo(9);
+          assertThat(calls).containsExactly(8L, 9L);
+        });
+  }
+
+  @Test
+  void aSecondLookupOfAServiceInAnOutageHasTheLastInstances() {
+    run(
+        scene -> {
+          scene.site.world.await(scene.site.admin.kv().put(NAME + "/1", "one"));
+          scene.app.coordinator.service(NAME, UTF8);
+          scene.site.disconnect(scene.app);
+          CoordinatedService<String> again = scene.app.coordinator.service(NAME, UTF8);
+          again.onChange(calls::add);
+
+          assertThat(again.instances()).containsExactly("one");
+          assertThat(again.choose()).contains("one");
+          scene.delete(NAME + "/1");
+          scene.heal();
+          assertThat(again.choose()).isEmpty();
+          assertThat(calls).containsExactly(List.of());
+        });
+  }
+
+  @Test
+  void aCopyThatWasOpenedInAnOutageIsAFallbackToo() {
+    run(
+        scene -> {
+          scene.put("8");
+          scene.site.disconnect(scene.app);
+          assertThat(scene.lookUp().get()).isEqualTo(DEFAULT);
+          scene.heal();
+          scene.put("bad");
+
+          assertThat(scene.lookUp().get()).isEqualTo(8);
+        });
+  }
+
+  @Test
+  void anIdleObjectKeepsItsValueAndPassesItOn() {
+    run(
+        scene -> {
+          scene.crowd();
+          scene.put("8");
+          CoordinatedConfig<Long> idle = scene.lookUp();
+          scene.put("bad");
+          scene.site.pass(IDLE_SECONDS);
+
+          assertThat(scene.get(idle)).isEqualTo(8);
+          assertThat(scene.lookUp().get()).isEqualTo(8);
+        });
+  }
+
+  @Test
+  void aFreshLookupOfAnIdleNameGetsTheDefaultAndTakesNothingFromIdleObjects() {
+    run(
+        scene -> {
+          scene.crowd();
+          List<CoordinatedConfig<Long>> idle = new ArrayList<>();
+          for (String value : List.of("7", "8")) {
+            scene.put(value);
+            idle.add(scene.lookUp());
+            scene.site.pass(IDLE_SECONDS);
+          }
+          scene.put("bad");
+          CoordinatedConfig<Long> fresh = scene.lookUp();
+          fresh.follow(calls::add);
+
+          assertThat(fresh.get()).isEqualTo(DEFAULT);
+          assertThat(scene.get(idle.get(0))).isEqualTo(7);
+          assertThat(scene.get(idle.get(1))).isEqualTo(8);
+          scene.site.pass(1);
+          assertThat(calls).containsExactly(DEFAULT, 7L, 8L);
+        });
+  }
+
+  @Test
+  void aKeyThatWasDeletedMeanwhileGivesAnIdleObjectTheDefault() {
+    run(
+        scene -> {
+          scene.crowd();
+          scene.put("8");
+          CoordinatedConfig<Long> idle = scene.lookUp();
+          scene.site.pass(IDLE_SECONDS);
+          scene.delete(NAME);
+
+          assertThat(scene.get(idle)).isEqualTo(DEFAULT);
+        });
+  }
+
+  @Test
+  void anotherCodecOrDefaultGetsNoEarlierValue() {
+    run(
+        scene -> {
+          scene.put("8");
+          scene.lookUp();
+          scene.put("bad");
+          Codec<Long> other = Codec.of(DECIMAL::encode, DECIMAL::decode);
+          CoordinatedConfig<Long> config = scene.app.coordinator.config(NAME, other, DEFAULT);
+          config.onChange(calls::add);
+
+          assertThat(config.get()).isEqualTo(DEFAULT);
+          assertThat(scene.app.coordinator.config(NAME, DECIMAL, 5L).get()).isEqualTo(5);
+          scene.delete(NAME);
+          assertThat(calls).isEmpty();
+        });
+  }
+
+  @Test
+  void aSecondLookupStillReadsTheClusterAndThrowsItsRefusal() {
+    run(
+        true,
+        scene -> {
+          scene.put("8");
+          scene.lookUp();
+          scene.site.world.await(scene.site.admin.kv().put(NAME, "9"));
+          CoordinatedConfig<Long> second = scene.lookUp();
+          assertThat(second.get()).isEqualTo(9);
+
+          scene.site.revoke();
+          scene.site.pass(1);
+          assertThatThrownBy(scene::lookUp).isInstanceOf(EtcdException.class);
+          assertThat(second.get()).isEqualTo(9);
+        });
+  }
+}
