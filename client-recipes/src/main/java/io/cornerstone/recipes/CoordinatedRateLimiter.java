@@ -26,11 +26,13 @@ import java.util.concurrent.TimeoutException;
  *
  * <p>In any period, all instances together get at most a burst, and the permits of the rate for
  * that period plus 100 ms plus the difference of their clocks. The callers of one process are
- * served in order. No permit is granted without the cluster, and none is given back.
+ * served in order. No permit is granted without the cluster, and none is given back. A slow answer
+ * of the cluster can lose a saved permit.
  *
  * <p>A new rate from {@link Coordinator#rateLimiter} applies at once to all objects of that name in
- * the coordinator, and does not refill the burst. A caller that waits for more permits than the new
- * burst gets {@link IllegalArgumentException}.
+ * the coordinator. It does not refill the burst, but a higher rate credits the earlier idle time at
+ * that rate. A caller that waits for more permits than the new burst gets {@link
+ * IllegalArgumentException}.
  */
 public final class CoordinatedRateLimiter {
   private final Context context;

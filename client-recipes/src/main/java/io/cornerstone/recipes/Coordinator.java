@@ -52,7 +52,8 @@ import java.util.function.Consumer;
  * <p>What it returns lives as long as it does, across outages and lost sessions. Calls block, can
  * be interrupted, and throw the exceptions of the cluster unwrapped. Listeners may block, unless
  * the client has a callback executor of your own. After {@link #close}, calls that would start
- * something throw {@link IllegalStateException}.
+ * something throw {@link IllegalStateException}. A call that only reads or writes can throw {@code
+ * EtcdException} instead, or succeed if the client is your own.
  *
  * <p>Anything can be looked up for each use, and names that are no longer used take bounded memory.
  * A lookup of a service or configuration reads the cluster, so keep those in fields.

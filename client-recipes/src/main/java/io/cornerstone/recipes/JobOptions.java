@@ -56,6 +56,8 @@ public final class JobOptions {
   /**
    * {@linkplain CoordinatedJob#giveUp Gives up} a run that is still stuck this long after its
    * timeout or stop. The next run can then start beside it. By default, only an operator does that.
+   * While two runs that were given up still hang on an instance, that instance starts no further
+   * run of the job.
    *
    * <p>This also limits how long an instance waits for a run of its own that has outlasted its
    * session.

@@ -111,7 +111,8 @@ public final class Schedule {
    * A start, and then each period after it. The start is rounded up to a millisecond.
    *
    * <p>A new job or timer runs at once for a start within the last minute, such as {@code
-   * Instant.now()}. After an older start, its first run is the next one to come.
+   * Instant.now()}. After an older start, its first run is the next one to come. A job with {@link
+   * JobOptions#withCatchUp withCatchUp(0)} counts any start before its scheduling as missed.
    *
    * <p>The start is part of the schedule, so it must be the same whenever the application starts.
    * Take it from your data or from a constant. A timer with this schedule needs a handler of 0.5.0

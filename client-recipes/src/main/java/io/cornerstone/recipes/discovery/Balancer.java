@@ -41,8 +41,8 @@ public interface Balancer<T> {
   }
 
   /**
-   * Chooses a random instance, with probabilities proportional to the weights. Weights below 0
-   * count as 0; if all are 0, the probabilities are equal.
+   * Chooses a random instance, with probabilities proportional to the weights, which must be
+   * finite. Weights below 0 count as 0; if all are 0, the probabilities are equal.
    */
   static <T> Balancer<T> weighted(ToDoubleFunction<? super T> weight, RandomGenerator random) {
     requireNonNull(weight, "weight");
