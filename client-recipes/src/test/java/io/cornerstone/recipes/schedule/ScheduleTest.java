@@ -70,6 +70,7 @@ class ScheduleTest {
           0 0 9 ? * FRI-MON | use Schedule.quartz
           CRON_TZ=Asia/Tokyo 0 2 * * * | write Schedule.cron("0 2 * * *", ZoneId.of("Asia/Tokyo"))
           @every 1h        | write Schedule.every
+          -                | write Schedule.onDemand()
           @reboot          | five fields
           60 * * * * *     | the second field
           */0 * * * *      | the minute field
@@ -88,6 +89,13 @@ class ScheduleTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> cron(expression))
         .withMessageContainingAll(expression, problem);
+  }
+
+  @Test
+  void aDashForQuartzNamesTheScheduleWithoutTimesToo() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Schedule.quartz(" - ", ZoneId.of("UTC")))
+        .withMessageContaining("write Schedule.onDemand()");
   }
 
   @Test

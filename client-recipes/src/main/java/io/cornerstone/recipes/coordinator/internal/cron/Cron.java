@@ -38,6 +38,12 @@ public final class Cron {
   private static final String USE_QUARTZ =
       "if it comes from Quartz, use Schedule.quartz, since Quartz numbers the weekdays differently";
 
+  /** Spring's expression for a job that is never due. */
+  private static final String DISABLED = "-";
+
+  private static final String USE_ON_DEMAND =
+      "for a job without due times, write Schedule.onDemand()";
+
   private static final long ALL_HOURS = (1L << 24) - 1;
   private static final long ALL_MINUTES = (1L << 60) - 1;
   private static final Map<String, String> MACROS =
@@ -111,6 +117,8 @@ public final class Cron {
     } else if (expression.toUpperCase(Locale.ROOT).startsWith("@EVERY")) {
       return Optional.of(
           "for a fixed period, write Schedule.every(Duration.ofMinutes(90)) or the like");
+    } else if (expression.equals(DISABLED)) {
+      return Optional.of(USE_ON_DEMAND);
     } else if (fields == 5 || fields == 6) {
       return Optional.empty();
     }
@@ -123,6 +131,9 @@ public final class Cron {
   public static Cron parseQuartz(String expression, ZoneId zone) {
     String[] fields = expression.toUpperCase(Locale.ROOT).split(" ", -1);
     try {
+      if (expression.equals(DISABLED)) {
+        throw new IllegalArgumentException(USE_ON_DEMAND);
+      }
       if (fields.length != 6 && fields.length != 7) {
         throw new IllegalArgumentException(
             "it needs six fields (second, minute, hour, day of month, month, day of week), and can end with the year; for five fields, use Schedule.cron");
