@@ -137,7 +137,11 @@ public final class CoordinatedJob implements AutoCloseable {
 
   private void requireJob(CompletableFuture<Boolean> exists) throws InterruptedException {
     if (!context.get(exists)) {
-      throw new IllegalStateException("no instance has scheduled a job with the name " + name);
+      throw new IllegalStateException(
+          scheduler.keepsStored(name)
+              ? "the cluster has no keys of the job %s; this instance is registering the job again, so repeat the call"
+                  .formatted(name)
+              : "no instance has scheduled a job with the name " + name);
     }
   }
 }

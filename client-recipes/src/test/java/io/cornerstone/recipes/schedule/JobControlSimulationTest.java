@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 /** What users and operators do with a job. */
@@ -185,6 +186,33 @@ class JobControlSimulationTest {
           stage.jumpTo("03 02:00");
 
           assertThat(stage.runs).containsExactly("02 02:00 #1", "03 02:00 #1");
+        });
+  }
+
+  @Test
+  void aCallRightAfterTheDeletionOfAllKeysSaysThatTheJobComesBack() {
+    Stage.run(
+        stage -> {
+          CoordinatedJob job =
+              stage.start("a", "01 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
+          for (ThrowingCallable call :
+              List.<ThrowingCallable>of(job::runNow, job::pause, job::resume)) {
+            stage.pass(5);
+            stage.world.await(stage.client.kv().delete(KeyRange.all()));
+            assertThatIllegalStateException()
+                .isThrownBy(call)
+                .withMessageContainingAll(JOB, "this instance is registering the job again");
+          }
+          stage.pass(5);
+          job.runNow();
+          stage.pass(5);
+          assertThat(stage.runs).hasSize(1);
+
+          job.close();
+          stage.world.await(stage.client.kv().delete(KeyRange.all()));
+          assertThatIllegalStateException()
+              .isThrownBy(job::runNow)
+              .withMessageStartingWith("no instance has scheduled");
         });
   }
 

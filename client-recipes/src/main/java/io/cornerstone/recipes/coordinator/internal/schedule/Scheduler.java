@@ -147,6 +147,11 @@ public final class Scheduler {
     }
   }
 
+  /** Whether this instance has the job, and stores its state whenever that is missing. */
+  public boolean keepsStored(String name) {
+    return names.containsKey(name) && !context.lifecycle().hasBegunClosing();
+  }
+
   private void start(String name, Job job) {
     if (!isStarted) {
       isStarted = true;
