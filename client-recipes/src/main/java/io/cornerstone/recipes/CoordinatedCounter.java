@@ -52,6 +52,11 @@ public final class CoordinatedCounter extends CoordinatedSum {
         context.states().handle(List.of(Counter.class, name), opener, Claimed::close));
   }
 
+  /** Replaces the number. */
+  public void set(long number) throws InterruptedException {
+    context.get(async().set(number));
+  }
+
   /** Replaces the number if it is the expected one, and returns whether it was. */
   public boolean compareAndSet(long expected, long number) throws InterruptedException {
     return context.get(async().compareAndSet(expected, number));

@@ -12,6 +12,7 @@ abstract class CountersPage extends Surroundings {
   void withCoordinator() throws Exception {
     long visits = coordinator.counter("counters/visits").increment();
     long number = coordinator.shardedCounter("counters/orders", 16).increment();
+    coordinator.counter("counters/visits").set(0);
   }
 
   void example() throws Exception {

@@ -59,6 +59,7 @@ class ShutdownInOutageSimulationTest {
     calls.put(
         "timer", () -> coordinator.timers("timers", Codec.UTF8).set("a", Schedule.every(LONG), ""));
     calls.put("counter", () -> coordinator.counter("counter").add(1));
+    calls.put("set", () -> coordinator.counter("set").set(1));
     calls.put("sum", () -> coordinator.shardedCounter("sum", 2).add(1));
     calls.put("raise", () -> coordinator.barrier("raised").raise());
     calls.put("leader", () -> coordinator.leader("election"));

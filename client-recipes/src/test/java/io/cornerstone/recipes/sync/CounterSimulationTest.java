@@ -3,10 +3,34 @@ package io.cornerstone.recipes.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.recipes.CoordinatedCounter;
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.testkit.simulation.Simulation;
 import org.junit.jupiter.api.Test;
 
 class CounterSimulationTest {
+  @Test
+  void additionsOfAllInstancesContinueFromANumberThatWasSet() {
+    Simulation.run(
+        1,
+        world -> {
+          var cluster = world.cluster(1);
+          cluster.awaitReady();
+          Client client = cluster.newClient();
+          CoordinatedCounter own = Coordinator.of(client).counter("c");
+          CoordinatedCounter other = Coordinator.of(cluster.newClient()).counter("c");
+          own.set(41);
+          assertThat(own.increment()).isEqualTo(42);
+          assertThat(other.increment()).isEqualTo(43);
+
+          world.await(client.kv().put("c", "no number"));
+          own.set(-7);
+          assertThat(other.get()).isEqualTo(-7);
+          assertThat(own.increment()).isEqualTo(-6);
+          assertThat(other.increment()).isEqualTo(-5);
+        });
+  }
+
   @Test
   void oneOfTwoRacingComparisonsWins() {
     Simulation.run(

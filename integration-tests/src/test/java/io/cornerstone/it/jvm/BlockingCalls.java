@@ -193,6 +193,7 @@ final class BlockingCalls {
 
   private void addData() {
     calls.put("counter", name -> recipes.counter(name).compareAndSet(0, 1));
+    calls.put("counter.set", name -> recipes.counter(name).set(1));
     calls.put("shardedCounter", name -> recipes.shardedCounter(name, 2).increment());
     calls.put("config", name -> recipes.config(name, TEXT, "v").get());
     calls.put("service", name -> recipes.service(name, TEXT).register("v").close());
