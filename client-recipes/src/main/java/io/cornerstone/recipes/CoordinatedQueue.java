@@ -16,6 +16,7 @@ import io.cornerstone.recipes.internal.work.Tasks;
 import io.cornerstone.recipes.queue.DeadLetter;
 import io.cornerstone.recipes.queue.DeadLetters;
 import io.cornerstone.recipes.queue.ItemOptions;
+import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
@@ -157,6 +158,11 @@ public final class CoordinatedQueue<T> {
     return context.waits().await(queue.cancel(itemId));
   }
 
+  /** Counts the items in each state; see {@link WorkQueue#counts}. */
+  public QueueCounts counts() throws InterruptedException {
+    return context.get(queue.counts());
+  }
+
   /** The first page of dead letters, with at most {@code count}; see {@link DeadLetters#first}. */
   public List<DeadLetter<T>> deadLetters(int count) throws InterruptedException {
     return context.get(queue.deadLetters().first(count));
@@ -237,7 +243,7 @@ public final class CoordinatedQueue<T> {
     new InOrderConsumer<T>(context, name, options, handler).run(codec);
   }
 
-  /** The asynchronous recipe, which also counts and takes items. The coordinator closes it. */
+  /** The asynchronous recipe, which also takes items. The coordinator closes it. */
   public WorkQueue<T> async() {
     return queue;
   }

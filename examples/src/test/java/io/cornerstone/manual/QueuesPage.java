@@ -18,6 +18,7 @@ abstract class QueuesPage extends Surroundings {
     CoordinatedQueue<String> photos = coordinator.queue("photos", Codec.UTF8);
     photos.put("photo 7");
     photos.onItem(4, photo -> shrink(photo)); // Up to four at a time in this instance.
+    long backlog = photos.counts().waiting();
   }
 
   void example1() throws Exception {

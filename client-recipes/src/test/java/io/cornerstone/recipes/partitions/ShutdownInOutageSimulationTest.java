@@ -54,6 +54,7 @@ class ShutdownInOutageSimulationTest {
     Map<String, App.Code> calls = patientCalls(coordinator);
     calls.put("cancel", () -> queue.cancel(itemId));
     calls.put("dead letters", () -> queue.deadLetters(1));
+    calls.put("counts", queue::counts);
     calls.put("replay", queue::replayAll);
     calls.put("publish", () -> coordinator.topic("news", Codec.UTF8).publish("a"));
     calls.put(

@@ -167,6 +167,7 @@ final class BlockingCalls {
         name -> {
           var queue = recipes.queue(name, TEXT);
           queue.put("v");
+          queue.counts();
           queue.deadLetters(1);
           queue.onItem(1, item -> {}).close();
         });
