@@ -225,6 +225,11 @@ public final class Coordinator implements AutoCloseable {
     return Holders.leader(context, name);
   }
 
+  /** As {@link #leader}, followed by the names of the waiting candidates in their order. */
+  public List<String> candidates(String name) throws InterruptedException {
+    return Holders.candidates(context, name);
+  }
+
   /**
    * Calls a listener with the current {@link #leader}, and after each change, on the callback
    * executor, until the result is closed. Quick changes may be reported as one. In an outage there

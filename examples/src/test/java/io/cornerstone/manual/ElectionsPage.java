@@ -7,6 +7,7 @@ import io.cornerstone.recipes.election.Candidate;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The code of {@code docs/recipes/elections.md}. */
@@ -47,6 +48,7 @@ abstract class ElectionsPage extends Surroundings {
   void whoLeads() throws Exception {
     Optional<String> current = coordinator.leader("leaders/consumer");
     coordinator.onLeaderChange("leaders/consumer", leader -> route(leader));
+    List<String> line = coordinator.candidates("leaders/consumer"); // The leader first.
   }
 
   void example() throws Exception {

@@ -64,6 +64,7 @@ class ShutdownInOutageSimulationTest {
     calls.put("sum", () -> coordinator.shardedCounter("sum", 2).add(1));
     calls.put("raise", () -> coordinator.barrier("raised").raise());
     calls.put("leader", () -> coordinator.leader("election"));
+    calls.put("candidates", () -> coordinator.candidates("election"));
     calls.put("job", () -> coordinator.job("job").status());
     calls.put("group", () -> coordinator.group("group").members());
     return calls;

@@ -152,6 +152,7 @@ final class BlockingCalls {
           try (var task = recipes.lead(name, hold -> Thread.sleep(LONG.toMillis()))) {
             task.awaitLeadership(LONG);
             recipes.leader(name);
+            recipes.candidates(name);
           }
         });
     calls.put(

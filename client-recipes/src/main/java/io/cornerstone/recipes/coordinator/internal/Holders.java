@@ -134,6 +134,15 @@ public final class Holders {
     return context.get(instanceOf(client, context.get(new Election(client, name).leader())));
   }
 
+  /** The instances in an election, oldest first; none if another kind of recipe holds the name. */
+  public static List<String> candidates(Context context, String name) throws InterruptedException {
+    Client client = context.client();
+    List<Leader> all = context.get(new Election(client, name).candidates());
+    return context.get(instanceOf(client, all.stream().findFirst())).isEmpty()
+        ? List.of()
+        : all.stream().map(candidate -> candidate.value().utf8()).toList();
+  }
+
   /**
    * Returns the name of the leading instance. The oldest key may belong to a service or a lock of
    * the same name, so its note is read to tell.
