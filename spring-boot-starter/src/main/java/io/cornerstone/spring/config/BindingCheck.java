@@ -1,11 +1,13 @@
 package io.cornerstone.spring.config;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.BeanInstantiationException;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanCreationException;
@@ -26,6 +28,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.convert.ConverterNotFoundException;
 import org.springframework.core.env.PropertySources;
 import org.springframework.util.ClassUtils;
@@ -66,7 +69,7 @@ final class BindingCheck {
             ConfigurationPropertySources.from(sources),
             new PropertySourcesPlaceholdersResolver(sources));
     try {
-      Bindable<Object> scratch = scratch(bean.asBindTarget());
+      Bindable<Object> scratch = scratch(bean);
       var unused = binder.bind(bean.getAnnotation().prefix(), scratch, handler(bean));
       return Optional.empty();
     } catch (BindException e) {
@@ -77,19 +80,35 @@ final class BindingCheck {
     }
   }
 
-  private static Bindable<Object> scratch(Bindable<?> live) {
+  private static Bindable<Object> scratch(ConfigurationPropertiesBean bean) {
+    Bindable<?> live = bean.asBindTarget();
+    ResolvableType type = declaredType(bean);
     Bindable<Object> scratch =
-        Bindable.of(live.getType())
+        Bindable.of(type)
             .withAnnotations(live.getAnnotations())
             .withBindMethod(live.getBindMethod());
-    Class<?> type = ClassUtils.getUserClass(live.getType().toClass());
     try {
       return live.getBindMethod() == BindMethod.VALUE_OBJECT
           ? scratch
-          : scratch.withExistingValue(BeanUtils.instantiateClass(type));
+          : scratch.withExistingValue(BeanUtils.instantiateClass(type.toClass()));
     } catch (BeanInstantiationException e) {
       return scratch; // It has no plain constructor, so only the rebinding can tell.
     }
+  }
+
+  /**
+   * Returns the type that the application wrote. Without a bean method, Boot reports the class of
+   * the instance, which Spring generates for a scope, an advice or {@code Configuration}.
+   */
+  private static ResolvableType declaredType(ConfigurationPropertiesBean bean) {
+    ResolvableType reported = bean.asBindTarget().getType();
+    Class<?> type = reported.toClass();
+    Class<?> written =
+        ClassUtils.getUserClass(
+            Proxy.isProxyClass(type)
+                ? AopProxyUtils.ultimateTargetClass(bean.getInstance())
+                : type);
+    return written == type ? reported : ResolvableType.forClass(written);
   }
 
   private BindHandler handler(ConfigurationPropertiesBean bean) {
