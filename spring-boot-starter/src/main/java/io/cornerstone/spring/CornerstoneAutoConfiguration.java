@@ -103,6 +103,7 @@ public final class CornerstoneAutoConfiguration {
       if (context.containsBeanDefinition("cornerstoneCoordinator")) {
         var unused = options(properties, context.getEnvironment());
       }
+      PropertyNames.warnOfMisspellings(context);
     };
   }
 

@@ -2,52 +2,130 @@ package io.cornerstone.spring.internal;
 
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.BoundConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
-/** Refuses misspelled names: with {@code cornerstone.endpoint}, a client would use the default. */
+/** Finds misspelled names: with {@code cornerstone.endpoint}, a client would use the default. */
 public final class PropertyNames {
+  private static final Logger LOG = LoggerFactory.getLogger(PropertyNames.class);
+
   private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("cornerstone");
 
-  /** Their names belong to other parts of the starter. */
-  private static final List<String> ADAPTERS =
-      List.of("config", "discovery", "integration", "shedlock");
+  /** The settings of other parts of the starter, whose classes are private to their packages. */
+  private static final Map<String, String> ADAPTERS =
+      new TreeMap<>(
+          Map.of(
+              "config", "io.cornerstone.spring.config.ConfigProperties",
+              "discovery", "io.cornerstone.spring.cloud.DiscoveryProperties",
+              "integration", "io.cornerstone.spring.integration.IntegrationProperties",
+              "shedlock", "io.cornerstone.spring.shedlock.ShedLockProperties"));
+
+  /**
+   * @param head the name up to its first unknown element
+   * @param known what can stand in place of that element; groups end with {@code .*}
+   */
+  private record Unknown(ConfigurationPropertyName head, List<String> known) {}
 
   private PropertyNames() {}
 
   /**
-   * Checks the names of {@link CornerstoneProperties} and of the groups beside them. System
-   * properties and environment variables are shared with the test kit and the program, so they may
-   * have other names. Then checks the {@linkplain DurationUnits units of durations}.
+   * Refuses unknown names of {@link CornerstoneProperties} and of the groups beside them. Then
+   * checks the {@linkplain DurationUnits units of durations}.
    */
   public static void check(Environment environment) {
-    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-      if (source instanceof IterableConfigurationPropertySource names && !isOfTheSystem(source)) {
-        for (ConfigurationPropertyName name : names) {
-          if (ROOT.isAncestorOf(name) && hasValue(source, name) && !isOfAnAdapter(name)) {
-            requireKnown(name, ROOT, CornerstoneProperties.class);
-          }
-        }
+    for (ConfigurationPropertyName name : names(environment)) {
+      Unknown unknown = findUnknown(name, ROOT, CornerstoneProperties.class);
+      if (unknown != null && adapterOf(name).isEmpty()) {
+        throw new SetupException(
+            "The property " + unknown.head() + " is unknown.",
+            "Remove it, or use one of these: " + String.join(", ", unknown.known()) + ".");
       }
     }
     DurationUnits.check(Binder.get(environment));
   }
 
-  private static boolean isOfAnAdapter(ConfigurationPropertyName name) {
-    return ADAPTERS.stream().anyMatch(adapter -> ROOT.append(adapter).isAncestorOf(name));
+  /**
+   * Warns of unknown names that resemble a known one, also in the groups of the adapters. The
+   * application may read other names itself, as it does with those that its beans have bound.
+   */
+  public static void warnOfMisspellings(ApplicationContext context) {
+    BoundConfigurationProperties bound = BoundConfigurationProperties.get(context);
+    Set<ConfigurationPropertyName> reported = new HashSet<>();
+    for (ConfigurationPropertyName name : names(context.getEnvironment())) {
+      Unknown unknown = findUnknown(name);
+      boolean isBound = bound != null && bound.get(name) != null;
+      if (unknown != null && !isBound && reported.add(unknown.head())) {
+        ConfigurationPropertyName head = unknown.head();
+        Spelling.nearest(head.getLastElement(Form.UNIFORM), unknown.known())
+            .ifPresent(
+                nearest ->
+                    LOG.warn(
+                        "the starter ignores the unknown property {}; did you mean {}.{}?",
+                        head,
+                        head.getParent(),
+                        nearest));
+      }
+    }
   }
 
-  private static void requireKnown(
+  /**
+   * Returns the names below the root. System properties and environment variables are left out,
+   * since the test kit and the program have other names there.
+   */
+  private static List<ConfigurationPropertyName> names(Environment environment) {
+    List<ConfigurationPropertyName> found = new ArrayList<>();
+    for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+      if (source instanceof IterableConfigurationPropertySource names && !isOfTheSystem(source)) {
+        for (ConfigurationPropertyName name : names) {
+          if (ROOT.isAncestorOf(name) && hasValue(source, name)) {
+            found.add(name);
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  private static Optional<String> adapterOf(ConfigurationPropertyName name) {
+    return ADAPTERS.keySet().stream()
+        .filter(adapter -> ROOT.append(adapter).isAncestorOf(name))
+        .findFirst();
+  }
+
+  private static @Nullable Unknown findUnknown(ConfigurationPropertyName name) {
+    String adapter = adapterOf(name).orElse(null);
+    if (adapter == null) {
+      return findUnknown(name, ROOT, CornerstoneProperties.class);
+    }
+    try {
+      return findUnknown(name, ROOT.append(adapter), Class.forName(ADAPTERS.get(adapter)));
+    } catch (ClassNotFoundException e) {
+      return null; // A shrunk application may lack the classes of an adapter that is off.
+    }
+  }
+
+  private static @Nullable Unknown findUnknown(
       ConfigurationPropertyName name, ConfigurationPropertyName group, Class<?> settings) {
     ConfigurationPropertyName head = name.chop(group.getNumberOfElements() + 1);
     List<String> known = new ArrayList<>();
@@ -55,19 +133,14 @@ public final class PropertyNames {
       String word = component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
       boolean isGroup = component.getType().isRecord();
       if (group.append(word).equals(head) && !(isGroup && head.equals(name))) {
-        if (isGroup) {
-          requireKnown(name, head, component.getType());
-        }
-        return;
+        return isGroup ? findUnknown(name, head, component.getType()) : null;
       }
       known.add(isGroup ? word + ".*" : word);
     }
     if (group.equals(ROOT)) {
-      ADAPTERS.forEach(adapter -> known.add(adapter + ".*"));
+      ADAPTERS.keySet().forEach(adapter -> known.add(adapter + ".*"));
     }
-    throw new SetupException(
-        "The property " + head + " is unknown.",
-        "Remove it, or use one of these: " + String.join(", ", known) + ".");
+    return new Unknown(head, known);
   }
 
   /** YAML gives an empty group an empty value. */
