@@ -155,19 +155,24 @@ final class InstanceKeys {
     return isReading;
   }
 
-  /** Reads at the revision of the keys if it can, since a note is deleted with its key. */
+  /**
+   * Reads at the revision of the keys if it can, since a note is deleted with its key. A note is
+   * written with its key too, so the older notes in the range belong to keys that are known.
+   */
   private CompletableFuture<GetResult> readNotes(List<KeyValue> keys) {
     KeyRange notes =
         KeyRange.between(
             Note.keyFor(keys.get(0).key()),
             KeyOrder.successor(Note.keyFor(keys.get(keys.size() - 1).key())));
     long newest = keys.stream().mapToLong(KeyValue::modRevision).max().orElseThrow();
+    long oldest = keys.stream().mapToLong(KeyValue::createRevision).min().orElseThrow();
+    GetOptions recent = GetOptions.DEFAULT.withModRevision(oldest, 0);
     Kv kv = client.kv().withTimeout(READ_TIMEOUT);
-    return kv.get(notes, GetOptions.DEFAULT.withRevision(newest))
+    return kv.get(notes, recent.withRevision(newest))
         .exceptionallyCompose(
             failure ->
                 Failures.is(failure, EtcdError.COMPACTED)
-                    ? kv.get(notes)
+                    ? kv.get(notes, recent)
                     : ParkingFuture.failedFuture(failure));
   }
 
