@@ -90,7 +90,7 @@ final class InstanceKeys {
   }
 
   /**
-   * Takes all keys under the prefix, as they are at a revision.
+   * Takes all keys under the prefix in their order, as they are at a revision.
    *
    * @param deletions the revisions since the last call that are known to have deleted a key
    */
@@ -102,20 +102,42 @@ final class InstanceKeys {
   private void changed(List<KeyValue> next, long nextRevision, Set<Long> deletions) {
     revision = nextRevision;
     completeRevision = Math.min(completeRevision, revision); // It falls after a restore.
+    if (isReading && areAllAmong(keys, next)) {
+      keys = next; // Nothing is reported before the answer, so new keys are judged together then.
+      return;
+    }
     Set<Version> present = next.stream().map(Version::new).collect(Collectors.toSet());
     admitSuccessors(next, present, deletions);
     keys = next;
     boolean hasLostKeys = isInstance.keySet().retainAll(present);
     hasLostKeys |= unread.retainAll(present);
-    Map<Bytes, Note> notes = notesAmong(next); // Of recipes with longer names.
-    for (KeyValue kv : next) {
-      if (!isInstance.containsKey(new Version(kv)) && !(mayReadNotes && layout.hasOwnName(kv))) {
-        isInstance.put(new Version(kv), judge(kv, notes));
-      }
-    }
+    judgeWithoutRead();
     // A deletion never waits for a read.
     if (!readUnknown() || (hasReported && hasLostKeys)) {
       report();
+    }
+  }
+
+  /** Returns whether no key was deleted or created again. Both lists are in the order of keys. */
+  private static boolean areAllAmong(List<KeyValue> earlier, List<KeyValue> later) {
+    int found = 0;
+    for (int i = 0; i < later.size() && found < earlier.size(); i++) {
+      KeyValue wanted = earlier.get(found);
+      KeyValue kv = later.get(i);
+      if (kv.createRevision() == wanted.createRevision() && kv.key().equals(wanted.key())) {
+        found++;
+      }
+    }
+    return found == earlier.size();
+  }
+
+  /** Judges the new keys whose notes need not be read, or may not be. */
+  private void judgeWithoutRead() {
+    Map<Bytes, Note> notes = notesAmong(keys); // Of recipes with longer names.
+    for (KeyValue kv : keys) {
+      if (!isInstance.containsKey(new Version(kv)) && !(mayReadNotes && layout.hasOwnName(kv))) {
+        isInstance.put(new Version(kv), judge(kv, notes));
+      }
     }
   }
 
@@ -179,6 +201,7 @@ final class InstanceKeys {
   private void answered(List<KeyValue> asked, List<KeyValue> found) {
     Map<Bytes, Note> notes = notesAmong(found);
     asked.forEach(kv -> isInstance.put(new Version(kv), judge(kv, notes)));
+    judgeWithoutRead();
     isReading = false;
     readUnknown();
     report();
@@ -190,6 +213,7 @@ final class InstanceKeys {
       answered(asked, List.of());
       return;
     }
+    judgeWithoutRead();
     keys.forEach(kv -> unread.add(new Version(kv)));
     isReading = false;
     steps.schedule(Backoff.about(READ_PAUSE, client), this::readUnknown);
