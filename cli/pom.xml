@@ -92,6 +92,8 @@
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <!-- The network library has native parts; Java 24 warns of them otherwise. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                    <!-- At level debug, FrameLog sets a final field; Java 26 warns of that otherwise. -->
+                    <Enable-Final-Field-Mutation>ALL-UNNAMED</Enable-Final-Field-Mutation>
                   </manifestEntries>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>

@@ -47,9 +47,8 @@ record DialingNegotiator(ProtocolNegotiator next, BinaryOperator<ChannelHandler>
 
   @Override
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-    FrameLog.turnOff(grpc);
     grpc.setCumulator(ExactCumulator.INSTANCE);
-    return decorator.apply(grpc, next.newHandler(grpc));
+    return FrameLog.turnOff(grpc, decorator.apply(grpc, next.newHandler(grpc)));
   }
 
   @Override

@@ -154,11 +154,10 @@ public final class SharedPort {
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-      FrameLog.turnOff(grpc);
       grpc.setCumulator(ExactCumulator.INSTANCE);
       RequestFrames.install(grpc);
       ClosedStreams.install(grpc);
-      return start.apply(grpc);
+      return FrameLog.turnOff(grpc, start.apply(grpc));
     }
 
     @Override
