@@ -34,7 +34,7 @@ class DeniedUnsafeIT {
   void theErrorNamesBothRemedies(String line) throws Exception {
     try (MainProcess process = new MainProcess(directory, line, Map.of(), DENY)) {
       assertThat(process.awaitExit()).as(process.output()).isEqualTo(1);
-      assertThat(process.output()).contains("memory-access=allow", "protobuf-java 4.36.2");
+      assertThat(process.output()).contains("memory-access=warn", "protobuf-java 4.36.2");
     }
   }
 

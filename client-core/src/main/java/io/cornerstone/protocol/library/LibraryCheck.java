@@ -172,7 +172,7 @@ public final class LibraryCheck {
             "Cornerstone cannot initialize protobuf-java ("
                 + Objects.requireNonNullElse(e.getCause(), e)
                 + "). If the JVM denies sun.misc.Unsafe, start it with"
-                + " --sun-misc-unsafe-memory-access=allow, or use protobuf-java 4.36.2 or a later 4.x");
+                + " --sun-misc-unsafe-memory-access=warn, or use protobuf-java 4.36.2 or a later 4.x");
       }
     }
 
