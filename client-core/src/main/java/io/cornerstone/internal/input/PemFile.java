@@ -250,8 +250,9 @@ public final class PemFile {
     for (String algorithm : ALGORITHMS) {
       try {
         return reader.read(KeyFactory.getInstance(algorithm));
-      } catch (InvalidKeySpecException e) {
+      } catch (InvalidKeySpecException | IllegalArgumentException e) {
         // The key has another algorithm; the exception after the loop reports it if none matches.
+        // Java 27 throws the unchecked exception for a damaged EC key.
       }
     }
     throw new InvalidKeySpecException(
