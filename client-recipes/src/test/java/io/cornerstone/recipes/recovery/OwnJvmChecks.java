@@ -61,6 +61,8 @@ final class OwnJvmChecks {
             .map(Thread::getName)
             // The JDK shares these among all delays of CompletableFuture.
             .filter(name -> !name.matches("CompletableFutureDelay.*|ForkJoinPool.commonPool.*"))
+            // Java 27 frees all direct buffers on this one.
+            .filter(name -> !name.startsWith("InnocuousThread"))
             .toList();
     System.out.println("threads: " + left);
   }

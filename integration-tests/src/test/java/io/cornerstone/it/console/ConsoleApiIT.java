@@ -68,9 +68,11 @@ class ConsoleApiIT {
         .startsWith("HTTP/1.1 200")
         .contains("default-src 'none'", "frame-ancestors 'none'", "nosniff", "<!doctype html>");
     assertThat(exchange("GET /", "Host: OPS.test")).startsWith("HTTP/1.1 200");
-    for (String host : List.of("Host: other.test", "Host: localhost.other.test", "Accept: */*")) {
+    for (String host : List.of("Host: other.test", "Host: localhost.other.test")) {
       assertThat(exchange("GET /api/keys", host)).startsWith("HTTP/1.1 403");
     }
+    // The HTTP server of Java 27 itself refuses a request without a host.
+    assertThat(exchange("GET /api/keys", "Accept: */*")).containsPattern("^HTTP/1.1 40[03]");
     console.advance(Duration.ofMinutes(1));
     assertThat(exchange("GET /", "Host: proxy.test")).contains("text/plain", "--public-url");
     assertThat(console.log()).anyMatch(line -> line.contains("\"proxy.test\""));

@@ -261,6 +261,8 @@ final class FootprintIT {
                     .map(Thread::getName)
                     // The JDK's threads for delays and for asynchronous stages.
                     .filter(name -> !name.matches("CompletableFutureDelay.*|ForkJoinPool.*"))
+                    // Java 27 frees all direct buffers on this one.
+                    .filter(name -> !name.startsWith("InnocuousThread"))
                     .toList());
         Thread.sleep(200);
       }
