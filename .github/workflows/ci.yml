@@ -59,6 +59,7 @@ jobs:
         with:
           distribution: temurin
           java-version: |
+            27
             25
             17
           cache: maven
@@ -75,7 +76,7 @@ jobs:
           STEPS: ${{ matrix.steps }}
         run: |
           git config --global --add safe.directory "$PWD"
-          export JAVA_25_HOME=$JAVA_HOME_25_X64
+          export JAVA_25_HOME=$JAVA_HOME_25_X64 NEWEST_JRE=$JAVA_HOME_27_X64
           # In a container, Java's home folder is not the one that the cache restores.
           mkdir -p "$HOME/.m2" && ln -sT "$HOME/.m2" ~root/.m2
           read -ra steps <<<"$STEPS"
