@@ -108,6 +108,37 @@ class BarrierPromisesTest {
   }
 
   @Test
+  void aWaiterStaysIfTheBarrierIsCopiedIntoANewCluster() {
+    Scene.run(
+        scene -> {
+          scene.bert.coordinator.barrier("b").raise();
+          write(scene, 50);
+          CoordinatedBarrier barrier = scene.anna.coordinator.barrier("b");
+          List<CompletableFuture<?>> waits =
+              List.of(
+                  barrier.async().await(),
+                  scene.anna.run(() -> barrier.await(Duration.ofHours(1))));
+          scene.pass(1);
+          scene.world.isolate(scene.anna.process);
+          scene.cluster.wipeAll();
+          scene.pass(30);
+          write(scene, 20); // The copy gets a greater create revision.
+          scene.bert.coordinator.barrier("b").raise();
+          scene.world.heal();
+          scene.pass(60);
+          assertThat(waits).noneMatch(CompletableFuture::isDone);
+          scene.bert.coordinator.barrier("b").lower();
+          waits.forEach(scene::await);
+        });
+  }
+
+  private static void write(Scene scene, int revisions) {
+    for (int i = 0; i < revisions; i++) {
+      scene.await(scene.bert.coordinator.client().kv().put("other", ""));
+    }
+  }
+
+  @Test
   void theLastRaiseDecidesWithWhichSessionABarrierFalls() {
     Scene.run(
         scene -> {
