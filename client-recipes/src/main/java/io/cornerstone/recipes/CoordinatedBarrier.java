@@ -74,7 +74,8 @@ public final class CoordinatedBarrier {
                 seenRaised.complete(null);
               }
               return lowering.test(keys);
-            });
+            },
+            lowering::forget);
     Timeouts.limitWait(
         context.client(),
         lowered,

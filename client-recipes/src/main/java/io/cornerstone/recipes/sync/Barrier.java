@@ -71,6 +71,7 @@ public final class Barrier {
    * CompletableFuture#orTimeout}.
    */
   public CompletableFuture<Void> await() {
-    return RangeFollower.await(client, KeyRange.single(key), new Lowering());
+    Lowering lowering = new Lowering();
+    return RangeFollower.await(client, KeyRange.single(key), lowering, lowering::forget);
   }
 }

@@ -16,6 +16,11 @@ public final class Lowering implements Predicate<Map<Bytes, KeyValue>> {
   /** The last create revision that was seen. A restore of the cluster can lower it. */
   private long raisedAt = Long.MAX_VALUE;
 
+  /** Forgets the last create revision, which proves nothing in another history of the cluster. */
+  public void forget() {
+    raisedAt = Long.MAX_VALUE;
+  }
+
   @Override
   public boolean test(Map<Bytes, KeyValue> keys) {
     if (keys.isEmpty()) {

@@ -79,6 +79,9 @@ public final class RangeFollower implements Registration {
     /** Precedes each {@link #onKeys}, with the revision that the copy is complete for. */
     default void onRevision(long revision) {}
 
+    /** The revisions of later keys cannot be compared with those of earlier ones. */
+    default void onOtherHistory() {}
+
     /** Whether {@link #onKeys} is called for each revision, even if several arrive together. */
     default boolean needsEachRevision() {
       return false;
@@ -111,6 +114,15 @@ public final class RangeFollower implements Registration {
    */
   public static CompletableFuture<Void> await(
       Client client, KeyRange range, Predicate<? super Map<Bytes, KeyValue>> condition) {
+    return await(client, range, condition, () -> {});
+  }
+
+  /** The same for a condition that compares revisions; see {@link Listener#onOtherHistory}. */
+  public static CompletableFuture<Void> await(
+      Client client,
+      KeyRange range,
+      Predicate<? super Map<Bytes, KeyValue>> condition,
+      Runnable onOtherHistory) {
     CompletableFuture<Void> result = new ParkingFuture<>();
     Listener waiting =
         new Listener() {
@@ -123,6 +135,11 @@ public final class RangeFollower implements Registration {
             } catch (Throwable e) {
               result.completeExceptionally(e);
             }
+          }
+
+          @Override
+          public void onOtherHistory() {
+            onOtherHistory.run();
           }
 
           @Override
@@ -285,6 +302,9 @@ public final class RangeFollower implements Registration {
 
     @Override
     public void onClosed(WatchEnd end) {
+      if (end instanceof WatchEnd.Refused refused && refused.isHistoryChange()) {
+        afterList(listener::onOtherHistory);
+      }
       if (isOverrun()) {
         LOG.warn(
             "a listener is far behind; its keys are read again when it has returned: {}",
