@@ -117,7 +117,7 @@ final class DeliveryEnd {
     Settlement next = new Settlement(Kind.ACK);
     Runnable start =
         results.isEmpty()
-            ? () -> await(commitAck(guarded(ops)), new Ending(this, ops, next))
+            ? () -> await(handedOff(commitAck(guarded(ops))), new Ending(this, ops, next))
             : () -> settle(ops, next);
     begin(next, start, before -> joinAck(before, next));
     return next.done().thenAccept(done -> {});
@@ -240,6 +240,13 @@ final class DeliveryEnd {
     return spec.options().prefetch() > 0
         ? spec.acks().commit(session(), txn)
         : AckBatches.commit(session(), txn);
+  }
+
+  /** A stage of the user may block, and must not hold up the others of a shared request. */
+  private <R> CompletableFuture<R> handedOff(CompletableFuture<R> answer) {
+    return spec.options().prefetch() > 0
+        ? answer.thenApplyAsync(same -> same, session().client().callbackExecutor())
+        : answer;
   }
 
   private void settle(List<Op> ops, Settlement next, Op... ifLost) {
