@@ -295,12 +295,14 @@ class PrefetchSimulationTest {
         Kind.TIMERS,
         backlog -> {
           Blocked blocked = Blocked.withWaitingItems(backlog, QueueOptions.DEFAULT);
-          backlog.producer.timers(NAME, Codec.UTF8).cancel("" + (QUICK + PREFETCH));
+          int waiting = backlog.runs.get(QUICK).number() == QUICK ? QUICK + 1 : QUICK;
+          backlog.producer.timers(NAME, Codec.UTF8).cancel("" + waiting);
           blocked.instance().process().pause(Duration.ofSeconds(2));
+          backlog.pass(1_500); // The pause does not keep the gate from waking the handler.
           blocked.gate().complete(null);
           backlog.pass(5_000);
           assertThat(backlog.runs).hasSize(QUICK + PREFETCH);
-          assertThat(backlog.runs).noneMatch(run -> run.number() == QUICK + PREFETCH);
+          assertThat(backlog.runs).noneMatch(run -> run.number() == waiting);
         });
   }
 

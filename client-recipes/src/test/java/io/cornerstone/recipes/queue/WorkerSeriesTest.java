@@ -8,13 +8,14 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Workers of a series share their concurrency, and take no item for which they have no room. */
 class WorkerSeriesTest {
   private static final int CONCURRENCY = 2;
 
-  private final WorkerSeries series = new WorkerSeries(CONCURRENCY);
+  private WorkerSeries series = new WorkerSeries(CONCURRENCY);
 
   /** The handlers that have an item. Each lasts until the test runs it. */
   private final Queue<Runnable> calls = new ArrayDeque<>();
@@ -25,6 +26,16 @@ class WorkerSeriesTest {
     public List<Op> handle(Delivery<String> item) {
       return List.of();
     }
+  }
+
+  /** Each seed begins with a new series. */
+  private void run(Consumer<QueueRig> test) {
+    QueueRig.run(
+        rig -> {
+          series = new WorkerSeries(CONCURRENCY);
+          calls.clear();
+          test.accept(rig);
+        });
   }
 
   private Worker<String> start(QueueRig rig) {
@@ -41,7 +52,7 @@ class WorkerSeriesTest {
 
   @Test
   void aNewWorkerGetsEachLaneWhenAnEarlierWorkerHasLeftIt() {
-    QueueRig.run(
+    run(
         rig -> {
           put(rig, 1);
           CompletableFuture<Void> firstEnd = start(rig).closeAsync();
@@ -60,7 +71,7 @@ class WorkerSeriesTest {
 
   @Test
   void workersThatOnlyWaitedEndAtOnceAndLeaveNothingBehind() {
-    QueueRig.run(
+    run(
         rig -> {
           put(rig, 9);
           start(rig).closeAsync();
