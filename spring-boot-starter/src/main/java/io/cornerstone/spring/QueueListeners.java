@@ -10,10 +10,16 @@ public interface QueueListeners {
    * Lets the listeners of a queue take no further items, and waits for their running calls, at most
    * for {@code cornerstone.close-timeout}. Several listeners of one queue stop one after the other,
    * each with that timeout. If the application is not ready yet, they do not begin.
+   *
+   * <p>The wait includes calls that have outlasted an earlier pause, unless the caller is a queue
+   * listener or its error handler.
    */
   void pause(String queue);
 
-  /** Ends a pause. Does nothing if there is none. */
+  /**
+   * Ends a pause. Does nothing if there is none. A call that has outlasted the pause counts toward
+   * the concurrency of its listener until it ends.
+   */
   void resume(String queue);
 
   /** Whether the listeners of a queue are paused. */

@@ -156,10 +156,10 @@ class ListenerControlIT {
                 queue.put("\"first\"");
                 assertThat(slow.begun.poll(30, TimeUnit.SECONDS)).isEqualTo("first");
                 context.getBean(QueueListeners.class).pause("slow");
-                context.getBean(QueueListeners.class).resume("slow");
                 queue.put("\"second\"");
+                context.getBean(QueueListeners.class).resume("slow");
 
-                Contexts.until(() -> queue.async().counts().join().taken() == 2);
+                assertThat(queue.async().counts().join().taken()).isOne();
                 assertThat(slow.begun).isEmpty();
                 slow.ends.release();
                 assertThat(slow.begun.poll(30, TimeUnit.SECONDS)).isEqualTo("second");

@@ -2,7 +2,6 @@ package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.Worker;
@@ -18,7 +17,6 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -138,11 +136,8 @@ final class ListenerMethod implements BackgroundMethod {
             : beans.getBean(errorHandler, QueueErrorHandler.class);
     Codec<Object> codec = beans.getBean(JsonCodecs.class).ofType(payloadType);
     Shutdown shutdown = beans.getBean(Shutdown.class);
-    // After a pause, the next worker can start while a call of the last one still runs.
-    Semaphore calls = new Semaphore(concurrency);
     Worker.Handler<Object> handler =
         item -> {
-          calls.acquire();
           try (Registration loader = Threads.useLoader(beans.getBeanClassLoader());
               Registration state = target.isolate()) {
             HeldCall call = new HeldCall();
@@ -152,16 +147,10 @@ final class ListenerMethod implements BackgroundMethod {
                     target.invoke(
                         takesDelivery ? call.watch(Delivery.class, item) : item.payload()));
             finish(call, item, onError, shutdown);
-          } finally {
-            calls.release();
           }
           return List.of();
         };
-    return () ->
-        beans
-            .getBean(Coordinator.class)
-            .queue(queueName, codec, options)
-            .startWorker(concurrency, handler);
+    return new ListenerWorkers(beans, queueName, codec, options, concurrency, handler);
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The workers of the background methods. One runs while the work has begun and is not paused. */
 final class Workers implements QueueListeners {
@@ -33,6 +34,18 @@ final class Workers implements QueueListeners {
     boolean listensTo(String queue) {
       return method instanceof ListenerMethod && method.name().equals(queue);
     }
+
+    /**
+     * Returns what ends the calls of the method, and waits for them.
+     *
+     * @param running is null during a pause
+     */
+    Registration ending(@Nullable Registration running) {
+      Registration current = running == null ? () -> {} : running;
+      return worker instanceof ListenerWorkers listener
+          ? listener.withEarlierWorkers(current)
+          : current;
+    }
   }
 
   /**
@@ -47,10 +60,11 @@ final class Workers implements QueueListeners {
     startUnpaused();
   }
 
-  /** Starts no more workers, and returns the running ones, which the caller closes. */
+  /** Starts no more workers, and returns what the caller must close to end their calls. */
   synchronized List<Registration> stop() {
+    List<Registration> ending = remove(each -> true);
     methods = List.of();
-    return remove(each -> true);
+    return ending;
   }
 
   @Override
@@ -97,9 +111,9 @@ final class Workers implements QueueListeners {
 
   private synchronized List<Registration> remove(Predicate<Bound> isEnding) {
     List<Registration> removed = new ArrayList<>();
-    for (Bound each : List.copyOf(running.keySet())) {
+    for (Bound each : methods) {
       if (isEnding.test(each)) {
-        removed.add(running.remove(each));
+        removed.add(each.ending(running.remove(each)));
       }
     }
     return removed;
