@@ -32,10 +32,13 @@ public @interface QueueListener {
   /** The name of the queue; may contain properties as {@code ${…}}. */
   String value();
 
-  /** How many items this instance handles at the same time; may be a property. */
+  /** How many items this instance handles at the same time, up to a million; may be a property. */
   String concurrency() default "1";
 
-  /** The number of deliveries after which an item is a dead letter; may be a property. */
+  /**
+   * The number of deliveries after which an item is a dead letter, or 0 for no limit; may be a
+   * property.
+   */
   String deliveriesMax() default "10";
 
   /** The pause after an item's first failure. It doubles with each one; may be a property. */

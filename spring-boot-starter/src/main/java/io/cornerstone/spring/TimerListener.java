@@ -28,10 +28,13 @@ public @interface TimerListener {
   /** The name of the timers; may contain properties as {@code ${…}}. */
   String value();
 
-  /** How many timers this instance handles at the same time; may be a property. */
+  /** How many timers this instance handles at the same time, up to a million; may be a property. */
   String concurrency() default "1";
 
-  /** The number of attempts after which a run is a dead letter; may be a property. */
+  /**
+   * The number of attempts after which a run is a dead letter, or 0 for no limit; may be a
+   * property.
+   */
   String deliveriesMax() default "10";
 
   /** The pause after a run's first failure. It doubles with each one; may be a property. */

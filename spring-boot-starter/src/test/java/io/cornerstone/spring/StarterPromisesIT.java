@@ -12,6 +12,8 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.TimerRun;
+import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.testkit.namespace.TestNamespace;
 import java.io.IOException;
@@ -120,6 +122,40 @@ class StarterPromisesIT {
               timers.set("k", Schedule.at(Instant.EPOCH), "\"payload\"");
               Contexts.until(() -> !timers.deadLetters("", "", 1).isEmpty());
               assertThat(calls).hasSize(18);
+            });
+  }
+
+  /** Both methods succeed only after more than the default of ten attempts. */
+  class Tireless {
+    @QueueListener(value = "q", deliveriesMax = "0", backoff = "1ms", backoffMax = "1ms")
+    public void receive(Delivery<String> item) throws IOException {
+      succeedLate(item.deliveries(), item.payload());
+    }
+
+    @TimerListener(value = "t", deliveriesMax = "0", backoff = "1ms", backoffMax = "1ms")
+    public void remind(TimerRun<String> timer) throws IOException {
+      succeedLate(timer.attempt(), timer.payload());
+    }
+
+    private void succeedLate(int attempt, String payload) throws IOException {
+      if (attempt <= 11) {
+        throw new IOException();
+      }
+      calls.add(payload);
+    }
+  }
+
+  @Test
+  void zeroDeliveriesMeanNoLimit() {
+    application()
+        .withBean(Tireless.class, Tireless::new)
+        .run(
+            context -> {
+              assertThat(context).hasNotFailed();
+              queue.put("\"item\"");
+              other.timers("t", Codec.UTF8).set("k", Schedule.at(Instant.EPOCH), "\"timer\"");
+              Contexts.until(() -> calls.size() == 2);
+              assertThat(calls).containsExactlyInAnyOrder("item", "timer");
             });
   }
 

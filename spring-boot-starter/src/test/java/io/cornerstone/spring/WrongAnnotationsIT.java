@@ -202,6 +202,21 @@ class WrongAnnotationsIT {
     public void run(String item) {}
   }
 
+  static class CrowdedQueue {
+    @QueueListener(value = "a", concurrency = "2147483647")
+    public void run(String item) {}
+  }
+
+  static class CrowdedTimers {
+    @TimerListener(value = "a", concurrency = "1000001")
+    public void run(String payload) {}
+  }
+
+  static class NegativeDeliveries {
+    @QueueListener(value = "a", deliveriesMax = "-1")
+    public void run(String item) {}
+  }
+
   static class Job {
     @ScheduledJob(value = "a", every = "5s")
     public void run() {}
@@ -263,6 +278,9 @@ class WrongAnnotationsIT {
         Arguments.of(NoPartition.class, "must take an int"),
         Arguments.of(NoPartitions.class, "\"0\" is invalid"),
         Arguments.of(ShrinkingBackoff.class, "\"10m\" is invalid"),
+        Arguments.of(CrowdedQueue.class, "from 1 to 1000000"),
+        Arguments.of(CrowdedTimers.class, "from 1 to 1000000"),
+        Arguments.of(NegativeDeliveries.class, "must not be negative"),
         Arguments.of(SkippedMono.class, "void or Optional"),
         Arguments.of(SkippingListener.class, "without being handled"));
   }

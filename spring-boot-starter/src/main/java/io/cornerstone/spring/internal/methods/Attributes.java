@@ -1,5 +1,6 @@
 package io.cornerstone.spring.internal.methods;
 
+import io.cornerstone.recipes.internal.work.Lanes;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.spring.internal.DurationUnits;
 import java.lang.annotation.Annotation;
@@ -33,7 +34,7 @@ record Attributes(Class<? extends Annotation> annotation, Method method, Environ
   QueueOptions queueOptions(
       String deliveriesMax, String backoff, String backoffMax, String timeout) {
     QueueOptions options =
-        QueueOptions.DEFAULT.withDeliveriesMax(read(deliveriesMax, Attributes::positiveNumber));
+        read(deliveriesMax, text -> QueueOptions.DEFAULT.withDeliveriesMax(number(text)));
     options = set(options, timeout, Attributes::duration, QueueOptions::withTimeout);
     Duration max = read(backoffMax, Attributes::positiveDuration);
     return set(options, backoff, Attributes::duration, (old, first) -> old.withBackoff(first, max));
@@ -58,12 +59,8 @@ record Attributes(Class<? extends Annotation> annotation, Method method, Environ
     return Integer.parseInt(text.trim());
   }
 
-  static int positiveNumber(String text) {
-    int number = number(text);
-    if (number < 1) {
-      throw new IllegalArgumentException("the number must be positive");
-    }
-    return number;
+  static int concurrency(String text) {
+    return Lanes.requireConcurrency(number(text));
   }
 
   static Duration duration(String text) {

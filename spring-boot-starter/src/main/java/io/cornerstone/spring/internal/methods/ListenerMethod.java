@@ -59,7 +59,7 @@ final class ListenerMethod implements BackgroundMethod {
     Attributes attributes = new Attributes(QueueListener.class, method, environment);
     this.method = method;
     this.queueName = attributes.read(annotation.value(), Attributes::fixedName);
-    this.concurrency = attributes.read(annotation.concurrency(), Attributes::positiveNumber);
+    this.concurrency = attributes.read(annotation.concurrency(), Attributes::concurrency);
     this.options =
         attributes.queueOptions(
             annotation.deliveriesMax(),

@@ -35,7 +35,7 @@ final class TimerMethod implements BackgroundMethod {
     Attributes attributes = new Attributes(TimerListener.class, method, environment);
     this.method = method;
     this.name = attributes.read(annotation.value(), Attributes::fixedName);
-    this.concurrency = attributes.read(annotation.concurrency(), Attributes::positiveNumber);
+    this.concurrency = attributes.read(annotation.concurrency(), Attributes::concurrency);
     this.options =
         attributes.queueOptions(
             annotation.deliveriesMax(),
