@@ -3,8 +3,14 @@ package io.cornerstone.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.recipes.JobRun;
+import io.cornerstone.recipes.TimerRun;
+import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.testkit.host.Ports;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -12,6 +18,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import reactor.core.publisher.Flux;
 
 /** What the log tells a new user about a mistake that does not end the start. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -90,6 +97,136 @@ class StartWarningsIT {
           .asString()
           .contains("\"${shop.queue}\"");
     }
+  }
+
+  static class Unreadable {
+    @QueueListener("a")
+    public void batch(List<Delivery<String>> items) {}
+
+    @QueueListener("b")
+    public void array(Delivery<String>[] items) {}
+
+    @QueueListener("c")
+    public void timer(TimerRun<String> timer) {}
+
+    @QueueListener("d")
+    public void stream(Flux<String> items) {}
+
+    @TimerListener("a")
+    public void item(Delivery<String> item) {}
+
+    @TimerListener("b")
+    public void wildcard(List<? extends TimerRun<String>> timers) {}
+  }
+
+  /** The application's mapper may know how to create any of these types. */
+  static class Correct {
+    interface Event {}
+
+    record Tagged<T>(String id) {}
+
+    @QueueListener("e")
+    public void list(Delivery<List<String>> item) {}
+
+    @QueueListener("f")
+    public void event(Event event) {}
+
+    @QueueListener("g")
+    public void tagged(Tagged<JobRun> id) {}
+
+    @QueueListener("h")
+    public <T extends List<T>> void recursive(T tree) {}
+
+    @TimerListener("c")
+    public void map(TimerRun<Map<String, ?>> timer) {}
+  }
+
+  @Test
+  void namesAListenerWhoseParameterCanNeverBeRead(CapturedOutput log) {
+    runner
+        .withBean(Unreadable.class)
+        .withBean(Correct.class)
+        .run(context -> assertThat(context).hasNotFailed());
+
+    for (String method : List.of("batch", "array", "timer", "stream")) {
+      assertThat(lines(log, "Unreadable." + method))
+          .singleElement()
+          .asString()
+          .contains("as Delivery<");
+    }
+    for (String method : List.of("item", "wildcard")) {
+      assertThat(lines(log, "Unreadable." + method))
+          .singleElement()
+          .asString()
+          .contains("as TimerRun<");
+    }
+    assertThat(lines(log, "Correct.")).isEmpty();
+  }
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @UnderLock("tenants/#{#tenant ?: 'all'}")
+  @interface TenantLock {}
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @UnderLock("accounts/#{#account}")
+  @interface AccountLock {}
+
+  static class UnknownVariables {
+    @UnderLock("accounts/#{#acount}")
+    public void misspelled(String account) {}
+
+    @UnderLock(names = {"a/#{#from}", "a/#{#from.concat(#acount)}"})
+    public void nested(String from, String account) {}
+
+    @UnderLock("accounts/#{#acount ?: 'all'}")
+    public void hidden(String account) {}
+
+    @UnderLock("${name}")
+    public void property(String account) {}
+
+    @UnderLock("accounts/#{#p1}")
+    public void position(String account) {}
+
+    @AccountLock
+    public void composed(String id) {}
+  }
+
+  static class KnownVariables {
+    @UnderLock("#{#id}/#{#p0}/#{#a1[0]}/#{#root.toString()}/#{@region}/#{'#quoted'}")
+    public void all(String id, String... more) {}
+
+    @UnderLock(names = "#{#ids.![#this.trim()]}")
+    public void projected(List<String> ids) {}
+
+    @UnderLock(names = {"a/#{#short = #id.trim()}", "b/#{#short}"})
+    public void assigned(String id) {}
+
+    @TenantLock
+    public void withDefault() {}
+  }
+
+  @Test
+  void namesAnUnknownVariableInTheNameOfALock(CapturedOutput log) {
+    runner
+        .withPropertyValues("name=accounts/#{#acount}")
+        .withBean(UnknownVariables.class)
+        .withBean(KnownVariables.class)
+        .run(context -> assertThat(context).hasNotFailed());
+
+    Map.of(
+            "misspelled", "#acount",
+            "nested", "#acount",
+            "hidden", "#acount",
+            "property", "#acount",
+            "position", "#p1",
+            "composed", "#account")
+        .forEach(
+            (method, variable) ->
+                assertThat(lines(log, "UnknownVariables." + method))
+                    .singleElement()
+                    .asString()
+                    .contains(variable + " is unknown", "its arguments are ["));
+    assertThat(lines(log, "KnownVariables.")).isEmpty();
   }
 
   @Test

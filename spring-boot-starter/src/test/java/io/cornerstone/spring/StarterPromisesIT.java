@@ -159,6 +159,41 @@ class StarterPromisesIT {
             });
   }
 
+  static class OfText {
+    @QueueListener(value = "q", deliveriesMax = "1")
+    public void receive(String item) {}
+
+    @TimerListener(value = "t", deliveriesMax = "1")
+    public void remind(TimerRun<String> timer) {
+      var unused = timer.payload();
+    }
+  }
+
+  @Test
+  void theFailureOfPlainTextSaysHowToWriteAString() {
+    CoordinatedTimers<String> timers = other.timers("t", Codec.UTF8);
+    application()
+        .withBean(OfText.class)
+        .run(
+            context -> {
+              queue.put("plain text");
+              timers.set("k", Schedule.at(Instant.EPOCH), "plain text");
+              Contexts.until(
+                  () ->
+                      !queue.deadLetters(1).isEmpty() && !timers.deadLetters("", "", 1).isEmpty());
+
+              for (var failure :
+                  List.of(
+                      queue.deadLetters(1).get(0).lastFailure(),
+                      timers.deadLetters("", "", 1).get(0).lastFailure())) {
+                assertThat(failure.orElseThrow().error())
+                    .startsWith("java.lang.IllegalArgumentException: listeners read JSON")
+                    .contains(
+                        "JsonCodecs.of(String.class)", "cannot read java.lang.String from JSON");
+              }
+            });
+  }
+
   class Jobs {
     @ScheduledJob(value = "j", quartz = "0 0 9 ? * 2 2199", zone = "UTC", repeats = "0")
     public void run() throws InterruptedException {

@@ -5,7 +5,6 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.Worker;
-import io.cornerstone.spring.JsonCodecs;
 import io.cornerstone.spring.QueueErrorHandler;
 import io.cornerstone.spring.QueueListener;
 import io.cornerstone.spring.internal.SetupException;
@@ -77,6 +76,7 @@ final class ListenerMethod implements BackgroundMethod {
       throw Methods.refused(
           QueueListener.class, method, "the Delivery needs the type of its payload");
     }
+    ListenerPayloads.warnIfUnreadable(QueueListener.class, method, payloadType, Delivery.class);
   }
 
   @Override
@@ -134,7 +134,7 @@ final class ListenerMethod implements BackgroundMethod {
         errorHandler.isEmpty()
             ? (item, failure) -> ReflectionUtils.rethrowException(failure)
             : beans.getBean(errorHandler, QueueErrorHandler.class);
-    Codec<Object> codec = beans.getBean(JsonCodecs.class).ofType(payloadType);
+    Codec<Object> codec = ListenerPayloads.codec(beans, payloadType);
     Shutdown shutdown = beans.getBean(Shutdown.class);
     Worker.Handler<Object> handler =
         item -> {

@@ -27,7 +27,7 @@ import org.springframework.util.ObjectUtils;
 /** The names in an {@link UnderLock}, which can depend on the arguments of a call. */
 final class LockNames {
   private static final SpelExpressionParser PARSER = new SpelExpressionParser();
-  private static final ParameterNameDiscoverer PARAMETERS = new DefaultParameterNameDiscoverer();
+  static final ParameterNameDiscoverer PARAMETERS = new DefaultParameterNameDiscoverer();
 
   private final Method method;
   private final BeanFactory beans;
@@ -50,7 +50,7 @@ final class LockNames {
             .stream().map(text -> attributes.read(text, LockNames::parse)).toList();
   }
 
-  private static List<Expression> parse(String text) {
+  static List<Expression> parse(String text) {
     if (!text.contains("#{") && text.matches("(?s)(.*[\\s+(])?#\\p{Alpha}.*")) {
       // The habit of @Cacheable: all calls would share one lock with this text as its name.
       throw new IllegalArgumentException("an expression needs braces, as in orders/#{#id}");
@@ -111,12 +111,12 @@ final class LockNames {
     if (text == null) {
       throw new IllegalArgumentException(
           "%s is null in the name of the lock of %s; %s"
-              .formatted(part.getExpressionString(), method.getName(), knownArguments()));
+              .formatted(part.getExpressionString(), method.getName(), knownArguments(method)));
     }
     return text;
   }
 
-  private String knownArguments() {
+  static String knownArguments(Method method) {
     var names = PARAMETERS.getParameterNames(method);
     return names == null
         ? "names of arguments need the compiler's flag -parameters"

@@ -44,6 +44,11 @@ final class MethodWarnings {
         List<String> names = new ArrayList<>(List.of(annotation.getString("value")));
         if (kind == UnderLock.class) {
           names.addAll(List.of(annotation.getStringArray("names")));
+          checkVariables(
+              method,
+              place,
+              names.stream().map(environment::resolvePlaceholders).toList(),
+              annotation.isMetaPresent());
         }
         NameSpelling spelling =
             NameSpelling.of(method, kind == UnderLock.class, environment::containsProperty);
@@ -58,6 +63,17 @@ final class MethodWarnings {
                 .length
             == 0) {
       LOG.warn("@Scheduled on {} has no effect: add @EnableScheduling to the application", place);
+    }
+  }
+
+  private static void checkVariables(
+      Method method, String place, List<String> names, boolean isComposed) {
+    for (String variable : LockVariables.unknown(method, names, isComposed)) {
+      LOG.warn(
+          "@UnderLock on {}: the variable {} is unknown, so it is null in every call; {}",
+          place,
+          variable,
+          LockNames.knownArguments(method));
     }
   }
 

@@ -5,7 +5,6 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.TimerRun;
 import io.cornerstone.recipes.queue.QueueOptions;
-import io.cornerstone.spring.JsonCodecs;
 import io.cornerstone.spring.TimerListener;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -52,6 +51,7 @@ final class TimerMethod implements BackgroundMethod {
       throw Methods.refused(
           TimerListener.class, method, "the TimerRun needs the type of its payload");
     }
+    ListenerPayloads.warnIfUnreadable(TimerListener.class, method, payloadType, TimerRun.class);
   }
 
   @Override
@@ -67,7 +67,7 @@ final class TimerMethod implements BackgroundMethod {
   @Override
   public Supplier<Registration> bind(ConfigurableListableBeanFactory beans, String beanName) {
     BeanCall call = new BeanCall(beans, beanName, method);
-    Codec<Object> codec = beans.getBean(JsonCodecs.class).ofType(payloadType);
+    Codec<Object> codec = ListenerPayloads.codec(beans, payloadType);
     return () ->
         beans
             .getBean(Coordinator.class)
