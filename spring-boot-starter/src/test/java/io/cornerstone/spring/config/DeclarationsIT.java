@@ -7,6 +7,7 @@ import io.cornerstone.spring.AdapterCluster;
 import io.cornerstone.spring.CornerstoneAutoConfiguration;
 import io.cornerstone.spring.config.scanned.ScannedFees;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Lookup;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -30,6 +32,7 @@ import org.springframework.cloud.autoconfigure.ConfigurationPropertiesRebinderAu
 import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -38,9 +41,13 @@ import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
+import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.stereotype.Component;
 import org.springframework.validation.Errors;
 import org.springframework.validation.Validator;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.RequestScope;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 /** A change is checked and applied, however its properties bean is declared. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -236,6 +243,26 @@ public class DeclarationsIT {
     }
   }
 
+  @Component
+  @ConfigurationProperties("pay")
+  @Scope(value = "request", proxyMode = ScopedProxyMode.TARGET_CLASS)
+  static class PerRequest extends Settable {
+    @Bean
+    static BeanFactoryPostProcessor requests() {
+      return beans -> beans.registerScope("request", new RequestScope());
+    }
+  }
+
+  @Component
+  @ConfigurationProperties("pay")
+  static class WithOptional extends Settable {
+    public Optional<List<String>> getCards() {
+      return Optional.empty();
+    }
+
+    public void setCards(Optional<List<String>> cards) {}
+  }
+
   @ImportAutoConfiguration({
     CornerstoneAutoConfiguration.class,
     CornerstoneConfigAutoConfiguration.class,
@@ -351,6 +378,48 @@ public class DeclarationsIT {
 
     changeFee(context, log, "2");
     assertThat(fee(context)).isEqualTo(2);
+  }
+
+  @Test
+  void aBeanOfARequestHoldsUpNoChange(CapturedOutput log) {
+    ApplicationContext context = start(PerRequest.class);
+    assertThat(feeInARequest(context)).isEqualTo(1);
+
+    changeFee(context, log, "-1");
+    assertThat(feeInARequest(context)).isEqualTo(1);
+
+    changeFee(context, log, "2");
+    assertThat(feeInARequest(context)).isEqualTo(2);
+    assertThat(context.getBean(ConfigurationPropertiesRebinder.class).getErrors()).isEmpty();
+  }
+
+  private static int feeInARequest(ApplicationContext context) {
+    RequestContextHolder.setRequestAttributes(
+        new ServletRequestAttributes(new MockHttpServletRequest()));
+    try {
+      return fee(context);
+    } finally {
+      RequestContextHolder.resetRequestAttributes();
+    }
+  }
+
+  @Test
+  void aKeyBelowAnEmptyOptionalHoldsUpNoChange(CapturedOutput log) {
+    ApplicationContext context = start(WithOptional.class);
+
+    cluster.put("config/pay.cards[0]", "visa");
+    changeFee(context, log, "2");
+    assertThat(fee(context)).isEqualTo(2);
+  }
+
+  @Test
+  void aChangeWhoseCheckThrowsIsRefusedAlone(CapturedOutput log) {
+    ApplicationContext context = start(Enabled.class);
+
+    cluster.put("config/random.int(many)", "1"); // Boot's source of random values throws for it.
+    changeFee(context, log, "2");
+    assertThat(fee(context)).isEqualTo(2);
+    eventually(() -> log.getAll().contains("the change of [config/random.int(many)] is refused"));
   }
 
   @Test
