@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.support.ScopeNotActiveException;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBean;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
@@ -83,7 +84,11 @@ final class AffectedBeans implements ApplicationListener<EnvironmentChangeEvent>
       ConfigurationPropertiesBean bean = beans.get(name);
       if (bean == null || isAffected(bean, changed)) {
         rebinder.getErrors().remove(name); // Spring Cloud's health would stay down otherwise.
-        rebinder.rebind(name);
+        try {
+          rebinder.rebind(name);
+        } catch (ScopeNotActiveException e) {
+          rebinder.getErrors().remove(name); // The next request or session binds a new instance.
+        }
       }
     }
   }

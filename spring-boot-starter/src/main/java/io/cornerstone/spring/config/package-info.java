@@ -24,7 +24,8 @@
  * <p>The application never sees a malformed document, a value that a properties bean cannot bind or
  * validate, or the deletion of the last key of a location without {@code optional:}. It does see a
  * value that fails one of its converters, an init method, a bean of {@code @RefreshScope} or a
- * listener, until the change is taken back a moment later.
+ * listener, until the change is taken back a moment later. A properties bean of a request or a
+ * session is checked only if it is a component with a scoped proxy.
  *
  * <p>Changes of other keys still apply. When you repair the bad key, the other keys of its
  * transaction apply too.
