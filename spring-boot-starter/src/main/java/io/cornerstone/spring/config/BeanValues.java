@@ -10,6 +10,7 @@ import org.springframework.beans.PropertyAccessorFactory;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBean;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ApplicationContext;
+import org.springframework.util.ObjectUtils;
 
 /**
  * The values that properties beans have before a change. Rebinding cannot take back a property that
@@ -46,8 +47,9 @@ final class BeanValues {
           if (bean.isWritableProperty(name)) {
             restorers.add(() -> bean.setPropertyValue(name, value));
           }
-          if (value != null && path.getNumberOfElements() > 1) {
-            add(value, path.subName(1));
+          Object nested = ObjectUtils.unwrapOptional(value);
+          if (nested != null && path.getNumberOfElements() > 1) {
+            add(nested, path.subName(1));
           }
         } catch (BeansException expected) {
           // A getter that throws has no value to restore.

@@ -133,25 +133,30 @@ final class Rebinder {
       change.puts().forEach(kv -> keys.put(kv.key(), kv));
       change.deletions().forEach(keys::remove);
     }
-    List<Imports.Sources> sources;
+    Optional<Refusal> refusal;
     try {
-      sources = imports.parse(keys);
+      refusal = checkAndRebind(imports.parse(keys));
     } catch (SetupException e) {
       return Optional.of(new Refusal(String.valueOf(e.getMessage()), false));
+    } catch (RuntimeException e) {
+      // The key stays stored, so an exception would hold up all later changes.
+      return Optional.of(new Refusal("its check threw " + e.getClass().getName(), false));
     }
-    MutablePropertySources current = copyOfEnvironment();
-    MutablePropertySources next = copyOfEnvironment();
-    Imports.install(next, sources);
-    Set<String> changed = differences(current, next);
-    Optional<Refusal> refusal =
-        check
-            .refusal(current, next, changed)
-            .map(reason -> new Refusal(reason, false))
-            .or(() -> rebindOrRevert(sources, changed));
     if (refusal.isEmpty()) {
       imports.accept(keys);
     }
     return refusal;
+  }
+
+  private Optional<Refusal> checkAndRebind(List<Imports.Sources> sources) {
+    MutablePropertySources current = copyOfEnvironment();
+    MutablePropertySources next = copyOfEnvironment();
+    Imports.install(next, sources);
+    Set<String> changed = differences(current, next);
+    return check
+        .refusal(current, next, changed)
+        .map(reason -> new Refusal(reason, false))
+        .or(() -> rebindOrRevert(sources, changed));
   }
 
   /** Leaves out Boot's view of the live sources. */
