@@ -206,7 +206,8 @@ public final class CoordinatedQueue<T> {
    * Starts a {@link Worker} on threads of its own. An item whose handler the closing of the
    * coordinator interrupts returns at once to its place, and that delivery does not count.
    *
-   * @param concurrency the maximum number of items that are handled at the same time
+   * @param concurrency the maximum number of items that are handled at the same time; from 1 to a
+   *     million
    * @return stops the worker before the coordinator closes, and waits for its handlers, at most for
    *     the close timeout; called from one of them, it returns at once
    */

@@ -197,7 +197,8 @@ public final class CoordinatedTimers<T> {
    * Runs a handler for the timers that are due, on threads of its own. A run that the closing of
    * the coordinator cuts off is repeated by another instance, and that attempt does not count.
    *
-   * @param concurrency the maximum number of runs at the same time in this instance
+   * @param concurrency the maximum number of runs at the same time in this instance; from 1 to a
+   *     million
    * @return stops the handler before the coordinator closes, and waits for its runs, at most for
    *     the close timeout; called from one of them, it returns at once
    */

@@ -56,4 +56,11 @@ public @interface QueueListener {
 
   /** The name of a {@link QueueErrorHandler} bean; may be a property. By default there is none. */
   String errorHandler() default "";
+
+  /**
+   * How many items this instance may take ahead of its calls, up to 1,000; may be a property.
+   * {@link io.cornerstone.recipes.queue.QueueOptions#withPrefetch} says when that helps, and what
+   * it costs.
+   */
+  String prefetch() default "0";
 }

@@ -48,4 +48,11 @@ public @interface TimerListener {
    * property. The timer stays taken until the method has returned. By default there is no timeout.
    */
   String timeout() default "";
+
+  /**
+   * How many timers this instance may take ahead of its calls, up to 1,000; may be a property.
+   * {@link io.cornerstone.recipes.queue.QueueOptions#withPrefetch} says when that helps, and what
+   * it costs.
+   */
+  String prefetch() default "0";
 }

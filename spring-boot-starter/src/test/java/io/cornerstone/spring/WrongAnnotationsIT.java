@@ -212,6 +212,11 @@ class WrongAnnotationsIT {
     public void run(String payload) {}
   }
 
+  static class PrefetchOfOneDelivery {
+    @TimerListener(value = "a", deliveriesMax = "1", prefetch = "10")
+    public void run(String payload) {}
+  }
+
   static class NegativeDeliveries {
     @QueueListener(value = "a", deliveriesMax = "-1")
     public void run(String item) {}
@@ -280,6 +285,7 @@ class WrongAnnotationsIT {
         Arguments.of(ShrinkingBackoff.class, "\"10m\" is invalid"),
         Arguments.of(CrowdedQueue.class, "from 1 to 1000000"),
         Arguments.of(CrowdedTimers.class, "from 1 to 1000000"),
+        Arguments.of(PrefetchOfOneDelivery.class, "at least two deliveries"),
         Arguments.of(NegativeDeliveries.class, "must not be negative"),
         Arguments.of(SkippedMono.class, "void or Optional"),
         Arguments.of(SkippingListener.class, "without being handled"));

@@ -153,8 +153,9 @@ public final class QueueOptions {
    *       ahead.
    *   <li>An item that waits is taken, so it cannot be cancelled. A timer can still start within
    *       that second after its {@code cancel} or {@code set}, and the new state then wins.
-   *   <li>A crash counts a delivery for each taken item, so it can make a dead letter of one that
-   *       waited for its last delivery. Runs whose end was not stored yet are repeated.
+   *   <li>A crash or a lost session counts a delivery for each taken item, so it can make a dead
+   *       letter of one that waited for its last delivery. Runs whose end was not stored yet are
+   *       repeated.
    * </ul>
    *
    * @throws IllegalArgumentException unless the number is from 0 to 1,000; and if it is positive

@@ -32,10 +32,11 @@ record Attributes(Class<? extends Annotation> annotation, Method method, Environ
 
   /** The options from the attributes of a listener that have these names. */
   QueueOptions queueOptions(
-      String deliveriesMax, String backoff, String backoffMax, String timeout) {
+      String deliveriesMax, String backoff, String backoffMax, String timeout, String prefetch) {
     QueueOptions options =
         read(deliveriesMax, text -> QueueOptions.DEFAULT.withDeliveriesMax(number(text)));
     options = set(options, timeout, Attributes::duration, QueueOptions::withTimeout);
+    options = set(options, prefetch, Attributes::number, QueueOptions::withPrefetch);
     Duration max = read(backoffMax, Attributes::positiveDuration);
     return set(options, backoff, Attributes::duration, (old, first) -> old.withBackoff(first, max));
   }

@@ -64,7 +64,8 @@ final class ListenerMethod implements BackgroundMethod {
             annotation.deliveriesMax(),
             annotation.backoff(),
             annotation.backoffMax(),
-            annotation.timeout());
+            annotation.timeout(),
+            annotation.prefetch());
     this.errorHandler = attributes.read(annotation.errorHandler(), String::trim);
     Type parameter = Methods.firstParameter(method, beanType);
     this.takesDelivery = method.getParameterTypes()[0] == Delivery.class;

@@ -40,7 +40,8 @@ final class TimerMethod implements BackgroundMethod {
             annotation.deliveriesMax(),
             annotation.backoff(),
             annotation.backoffMax(),
-            annotation.timeout());
+            annotation.timeout(),
+            annotation.prefetch());
     Type parameter = Methods.firstParameter(method, beanType);
     this.takesRun = method.getParameterTypes()[0] == TimerRun.class;
     if (!takesRun) {
