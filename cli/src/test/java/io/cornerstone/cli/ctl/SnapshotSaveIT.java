@@ -149,6 +149,24 @@ class SnapshotSaveIT {
     }
   }
 
+  /** Members share their users, so the endpoint that lets the user in is of another cluster. */
+  @Test
+  void failsIfAnEndpointRefusesTheLogin() {
+    ServerConfig config =
+        ServerConfig.DEFAULT.withAccess(ServerConfig.DEFAULT.access().withBcryptCost(4));
+    try (EmbeddedServer meant = EmbeddedServer.start(config);
+        EmbeddedServer open = EmbeddedServer.start(config)) {
+      String endpoint = withLogin(meant);
+      open.ready().join();
+
+      assertThat(save(open.clientUrls().get(0) + "," + endpoint, "--user=root:old")).isOne();
+
+      assertThat(err.toString(UTF_8))
+          .contains("Error: endpoint " + endpoint + ": etcdserver: authentication failed");
+      assertThat(directory).isEmptyDirectory();
+    }
+  }
+
   private String withLogin(EmbeddedServer server) {
     server.ready().join();
     String endpoint = server.clientUrls().get(0).toString();
