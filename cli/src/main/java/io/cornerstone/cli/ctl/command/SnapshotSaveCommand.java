@@ -8,20 +8,24 @@ import io.cornerstone.cli.ctl.run.Progress;
 import io.cornerstone.cli.ctl.text.ByteSize;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.maintenance.SnapshotResult;
 import io.cornerstone.client.maintenance.StatusResult;
 import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.protocol.EtcdError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -35,6 +39,12 @@ import picocli.CommandLine.Command;
     customSynopsis = "ctl snapshot save <filename>")
 final class SnapshotSaveCommand extends CtlCommand {
   private static final long LOOK_MILLIS = 200;
+  private static final Set<EtcdError> REFUSALS_OF_USER =
+      EnumSet.of(
+          EtcdError.AUTH_FAILED,
+          EtcdError.USER_EMPTY,
+          EtcdError.INVALID_AUTH_TOKEN,
+          EtcdError.PERMISSION_DENIED);
 
   SnapshotSaveCommand(Context context) {
     super(context);
@@ -87,10 +97,20 @@ final class SnapshotSaveCommand extends CtlCommand {
               reportSkipped(endpoint, "it has no leader");
             }
           } catch (CompletionException e) {
-            reportSkipped(endpoint, context().reason(e));
+            String reason = context().reason(e);
+            if (refusesUser(e)) {
+              throw new Failure(Failure.ERROR, "endpoint " + endpoint + ": " + reason);
+            }
+            reportSkipped(endpoint, reason);
           }
         });
     return answers;
+  }
+
+  /** Members share their users, so an endpoint that accepts this one may be of another cluster. */
+  private static boolean refusesUser(CompletionException failure) {
+    return failure.getCause() instanceof EtcdException refusal
+        && refusal.error().filter(REFUSALS_OF_USER::contains).isPresent();
   }
 
   private void reportSkipped(String endpoint, String reason) {
