@@ -9,6 +9,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.cornerstone.cli.v2.tree.V2Error;
 import io.cornerstone.cli.v2.tree.V2Exception;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.Member;
@@ -67,7 +68,7 @@ final class MembersEndpoint {
           .handle(
               (done, failure) -> {
                 if (failure != null) {
-                  fail(call, id, Replies.unwrap(failure));
+                  fail(call, id, Completions.unwrap(failure));
                 }
                 return true;
               });

@@ -3,13 +3,13 @@ package io.cornerstone.cli.v2;
 import com.google.gson.JsonObject;
 import io.cornerstone.cli.v2.tree.V2Error;
 import io.cornerstone.cli.v2.tree.V2Exception;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.http.HttpCall;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.ReadAllowance;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,7 +62,7 @@ final class Replies {
   }
 
   void fail(HttpCall call, Throwable failure) {
-    V2Exception error = convert(unwrap(failure));
+    V2Exception error = convert(Completions.unwrap(failure));
     if (call.path().startsWith(KeysRequest.ROOT)) {
       call.respond(
           error.error().status(),
@@ -72,11 +72,6 @@ final class Replies {
     } else {
       message(call, error.error().status(), String.valueOf(error.getMessage()));
     }
-  }
-
-  static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 
   private static V2Exception convert(Throwable failure) {

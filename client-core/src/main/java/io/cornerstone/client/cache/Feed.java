@@ -15,6 +15,7 @@ import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.protocol.EtcdError;
@@ -23,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -219,9 +219,7 @@ final class Feed {
                   return;
                 }
                 if (failure != null) {
-                  Throwable cause =
-                      failure instanceof CompletionException ? failure.getCause() : null;
-                  whenFailed.accept(cause == null ? failure : cause);
+                  whenFailed.accept(Completions.unwrap(failure));
                 } else {
                   // The first page decides the revision; later headers have the current one.
                   add(result, revision == 0 ? result.revision() : revision);

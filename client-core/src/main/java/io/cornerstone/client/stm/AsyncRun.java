@@ -5,9 +5,9 @@ import static io.cornerstone.internal.environment.ParkingFuture.failedFuture;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.CompactedException;
-import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.stm.BodyStages;
 import io.cornerstone.client.internal.stm.MailboxFuture;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.Waiting;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -51,7 +51,7 @@ record AsyncRun<T>(
                         : run.finish(attempt, value))
             .exceptionallyCompose(
                 failure ->
-                    ClientFuture.unwrap(failure) instanceof CompactedException
+                    Completions.unwrap(failure) instanceof CompactedException
                         ? completedFuture(run.compacted())
                         : failedFuture(failure));
     Runnable retry = () -> after(run.nextTurn(), result, begun -> attempt(result, report));
@@ -79,7 +79,7 @@ record AsyncRun<T>(
             next.accept(Waiting.join(step));
           } catch (Throwable e) {
             run.close(); // A slow stage of the result must not keep the turn.
-            result.completeExceptionally(ClientFuture.unwrap(e));
+            result.completeExceptionally(Completions.unwrap(e));
           }
         };
     var unused = step.whenComplete((value, failure) -> run.mailbox().deliver(result, delivery));

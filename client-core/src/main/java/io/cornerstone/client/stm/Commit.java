@@ -2,12 +2,12 @@ package io.cornerstone.client.stm;
 
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Keyspace;
-import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.stm.SnapshotReader;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Guard;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.EtcdError;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +60,7 @@ final class Commit {
     if (!SnapshotReader.hasTooManyOps(failure)) {
       return failure;
     }
-    EtcdException refused = (EtcdException) ClientFuture.unwrap(failure);
+    EtcdException refused = (EtcdException) Completions.unwrap(failure);
     String message =
         refused.getMessage()
             + ": the commit has "

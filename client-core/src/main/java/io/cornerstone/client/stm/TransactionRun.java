@@ -4,7 +4,6 @@ import static io.cornerstone.internal.environment.ParkingFuture.completedFuture;
 
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
-import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.prefix.KvView;
 import io.cornerstone.client.internal.stm.Mailbox;
 import io.cornerstone.client.internal.stm.Turns;
@@ -13,6 +12,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Guard;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.ParkingFuture;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -190,7 +190,7 @@ final class TransactionRun<T> {
     return call.handle(
         (answer, failure) -> {
           if (failure != null) {
-            throw new CompletionException(commit.explain(ClientFuture.unwrap(failure)));
+            throw new CompletionException(commit.explain(Completions.unwrap(failure)));
           }
           return commit.hasSucceeded(answer) ? Optional.of(answer.revision()) : Optional.empty();
         });

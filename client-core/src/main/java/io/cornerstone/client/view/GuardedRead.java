@@ -2,6 +2,7 @@ package io.cornerstone.client.view;
 
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.callback.ClientFuture;
+import io.cornerstone.internal.environment.Completions;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +71,7 @@ final class GuardedRead<T> {
 
   private void answered(T answer, @Nullable Throwable failure) {
     if (failure != null) {
-      result.completeExceptionally(MappedFuture.unwrap(failure));
+      result.completeExceptionally(Completions.unwrap(failure));
       return;
     }
     long at = revision.of(answer);

@@ -1,8 +1,8 @@
 package io.cornerstone.client.view;
 
 import io.cornerstone.client.internal.callback.ClientFuture;
+import io.cornerstone.internal.environment.Completions;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -27,8 +27,8 @@ final class MappedFuture {
     call.whenComplete(
         (answer, failure) -> {
           if (failure != null) {
-            onFailure.accept(unwrap(failure));
-            result.completeExceptionally(unwrap(failure));
+            onFailure.accept(Completions.unwrap(failure));
+            result.completeExceptionally(Completions.unwrap(failure));
             return;
           }
           try {
@@ -50,10 +50,5 @@ final class MappedFuture {
   static <A, B> CompletableFuture<B> ofPure(
       CompletableFuture<A> call, Function<? super A, ? extends B> map) {
     return call instanceof ClientFuture<A> own ? own.replaceBy(map) : of(call, map);
-  }
-
-  static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 }

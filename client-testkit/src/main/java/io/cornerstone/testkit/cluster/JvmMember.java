@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -91,10 +91,7 @@ final class JvmMember extends TestMember {
                 (done, failure) ->
                     failure == null
                         ? super.absence()
-                        : "has stopped by itself: "
-                            + (failure instanceof CompletionException
-                                ? failure.getCause()
-                                : failure))
+                        : "has stopped by itself: " + Completions.unwrap(failure))
             .getNow(super.absence());
   }
 

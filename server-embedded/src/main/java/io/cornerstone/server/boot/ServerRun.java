@@ -1,6 +1,7 @@
 package io.cornerstone.server.boot;
 
 import io.cornerstone.client.internal.local.LocalPort;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.internal.environment.Waiting;
@@ -41,7 +42,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -295,8 +295,7 @@ public final class ServerRun {
       clientPorts.serve(member, passwordThreads(), seams.readiness(), seams.needsLeader());
       clientPorts.extend(seams, member, scheduler);
     } else {
-      final Throwable cause = failure.getCause();
-      failed(failure instanceof CompletionException && cause != null ? cause : failure);
+      failed(Completions.unwrap(failure));
     }
   }
 

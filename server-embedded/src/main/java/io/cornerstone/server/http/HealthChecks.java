@@ -1,6 +1,7 @@
 package io.cornerstone.server.http;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.AlarmType;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RangeRequest;
@@ -12,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /**
  * The checks behind the health endpoints. Each completes with an error message, or with an empty
@@ -95,10 +95,7 @@ final class HealthChecks {
   }
 
   private static String reason(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+    Throwable cause = Completions.unwrap(failure);
     // Report the missing leader, which is the cause, rather than the failed read.
     boolean isLeaderless =
         cause instanceof RefusedException refused && refused.error() == EtcdError.NO_LEADER;

@@ -2,6 +2,7 @@ package io.cornerstone.server.membership;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.MemberAddResponse;
@@ -29,7 +30,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -219,7 +219,7 @@ public final class MembershipChanges implements MembershipApi {
   }
 
   private static RefusedException refusal(Throwable failure) {
-    final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    final Throwable cause = Completions.unwrap(failure);
     return cause instanceof RefusedException refused
         ? refused
         : new RefusedException(EtcdError.TIMEOUT_DUE_TO_CONNECTION_LOST);

@@ -1,6 +1,7 @@
 package io.cornerstone.server.peer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.MemberPromoteResponse;
 import io.cornerstone.protocol.RefusedException;
@@ -26,10 +27,7 @@ final class PromoteAnswers {
           if (failure == null) {
             return new Verdict(response, null);
           }
-          final Throwable cause =
-              failure instanceof CompletionException && failure.getCause() != null
-                  ? failure.getCause()
-                  : failure;
+          final Throwable cause = Completions.unwrap(failure);
           if (cause instanceof RefusedException refused) {
             return new Verdict(null, refused.error());
           }

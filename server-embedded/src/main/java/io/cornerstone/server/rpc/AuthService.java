@@ -2,6 +2,7 @@ package io.cornerstone.server.rpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.AuthDisableRequest;
 import io.cornerstone.protocol.AuthDisableResponse;
 import io.cornerstone.protocol.AuthEnableRequest;
@@ -53,7 +54,6 @@ import io.grpc.stub.StreamObserver;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -164,7 +164,7 @@ final class AuthService extends AuthGrpc.AuthImplBase {
   }
 
   private static Status status(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Completions.unwrap(failure);
     return cause instanceof Passwords.TooLongException
         ? Status.UNKNOWN.withDescription(cause.getMessage())
         : Statuses.of(failure);

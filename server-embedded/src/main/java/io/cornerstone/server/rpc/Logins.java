@@ -1,6 +1,7 @@
 package io.cornerstone.server.rpc;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.AuthenticateResponse;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
@@ -12,7 +13,6 @@ import io.cornerstone.server.rpc.check.AdmissionCheck;
 import io.cornerstone.server.rpc.check.KvValidation;
 import io.grpc.Context;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /** Logs users in: checks the password, and makes a new token known to all members. */
 final class Logins {
@@ -88,7 +88,7 @@ final class Logins {
   }
 
   private static boolean hasChanged(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Completions.unwrap(failure);
     return cause instanceof RefusedException refused
         && refused.error() == EtcdError.AUTH_OLD_REVISION;
   }

@@ -1,5 +1,6 @@
 package io.cornerstone.server.rpc;
 
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.AlarmMember;
 import io.cornerstone.protocol.AlarmRequest;
 import io.cornerstone.protocol.AlarmResponse;
@@ -34,7 +35,6 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 
 /** gRPC service for maintenance of a member. */
@@ -149,7 +149,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
   }
 
   private static Status defragmentStatus(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Completions.unwrap(failure);
     return cause instanceof Engine.RewriteFailedException rewrite
         ? Status.UNKNOWN.withDescription(rewrite.getMessage())
         : Statuses.of(failure);

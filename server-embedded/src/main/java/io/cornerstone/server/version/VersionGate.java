@@ -1,6 +1,7 @@
 package io.cornerstone.server.version;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -75,10 +75,8 @@ public final class VersionGate {
       CompletableFuture<Outcome> result, Outcome outcome, @Nullable Throwable failure) {
     if (failure == null) {
       result.complete(outcome);
-    } else if (failure instanceof CompletionException && failure.getCause() != null) {
-      result.completeExceptionally(failure.getCause());
     } else {
-      result.completeExceptionally(failure);
+      result.completeExceptionally(Completions.unwrap(failure));
     }
   }
 

@@ -9,13 +9,13 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.maintenance.Alarm;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.EtcdError;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -71,7 +71,7 @@ final class EndpointHealthCommand extends EndpointsCommand {
 
   /** A denied read proves health too: the member needs the cluster to deny it. */
   private static boolean isPermissionDenied(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Completions.unwrap(failure);
     return cause instanceof EtcdException e
         && e.error().equals(Optional.of(EtcdError.PERMISSION_DENIED));
   }

@@ -6,6 +6,7 @@ import io.cornerstone.cli.ctl.print.Text;
 import io.cornerstone.cli.ctl.print.View;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.input.PasswordHint;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
@@ -75,10 +76,7 @@ public final class Context implements AutoCloseable {
 
   /** Returns why a request failed, with etcd's message if there is one. */
   public String reason(Throwable thrown) {
-    Throwable cause =
-        thrown instanceof CompletionException && thrown.getCause() != null
-            ? thrown.getCause()
-            : thrown;
+    Throwable cause = Completions.unwrap(thrown);
     if (options.isDebug()) {
       console.err().println("debug: " + cause);
     }

@@ -12,6 +12,7 @@ import io.cornerstone.client.kv.PutAllException;
 import io.cornerstone.client.kv.PutAllResult;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.kv.PutResult;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.StatusCode;
 import java.util.List;
@@ -174,7 +175,7 @@ public final class BulkPut<R> {
               if (failure == null) {
                 onConfirmed(batch, written);
               } else {
-                onFailed(batch, ClientFuture.unwrap(failure));
+                onFailed(batch, Completions.unwrap(failure));
               }
             });
   }

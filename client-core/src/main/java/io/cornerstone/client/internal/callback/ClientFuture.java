@@ -1,8 +1,8 @@
 package io.cornerstone.client.internal.callback;
 
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.WaiterFuture;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -76,16 +76,10 @@ public final class ClientFuture<T> extends WaiterFuture<T> {
               if (failure == null) {
                 next.succeed(value);
               } else {
-                next.result().fail(unwrap(failure));
+                next.result().fail(Completions.unwrap(failure));
               }
             });
     return next.result();
-  }
-
-  /** Returns the failure without the wrapper that a dependent stage adds. */
-  public static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
   }
 
   private record Mapping<T, U>(Function<? super T, ? extends U> map, ClientFuture<U> result) {

@@ -15,6 +15,7 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.DeleteRangeResponse;
 import io.cornerstone.protocol.KVGrpc;
@@ -114,7 +115,7 @@ record PagedCalls(Transport transport, Duration timeout) {
                     if (failure == null) {
                       result.succeed(value);
                     } else {
-                      refusal.addSuppressed(PagedRead.cause(failure));
+                      refusal.addSuppressed(Completions.unwrap(failure));
                       result.fail(refusal);
                     }
                   });

@@ -8,6 +8,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.OpResult;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.SizeErrors;
 import io.cornerstone.protocol.EtcdError;
@@ -119,17 +120,13 @@ public final class PagedRead<R> {
 
   /** Whether less data may be served. */
   static boolean isTooLarge(Throwable failure) {
-    return cause(failure) instanceof EtcdException e && SizeErrors.isResponseTooLarge(e);
+    return Completions.unwrap(failure) instanceof EtcdException e
+        && SizeErrors.isResponseTooLarge(e);
   }
 
   static boolean is(Throwable failure, EtcdError error) {
-    return cause(failure) instanceof EtcdException e && e.error().orElse(null) == error;
-  }
-
-  /** Unwraps the failure of an earlier stage of a future. */
-  public static Throwable cause(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
+    return Completions.unwrap(failure) instanceof EtcdException e
+        && e.error().orElse(null) == error;
   }
 
   private void run(Supplier<CompletableFuture<R>> read) {
@@ -140,11 +137,11 @@ public final class PagedRead<R> {
             .whenComplete(
                 (value, failure) -> {
                   claim.release();
-                  if (failure != null && cause(failure) instanceof NoRoomException) {
+                  if (failure != null && Completions.unwrap(failure) instanceof NoRoomException) {
                     source.afterPause(++waits, () -> run(read));
                   } else if (failure != null
-                      && !(cause(failure) instanceof RevisionLostException)) {
-                    result.fail(explained(cause(failure)));
+                      && !(Completions.unwrap(failure) instanceof RevisionLostException)) {
+                    result.fail(explained(Completions.unwrap(failure)));
                   } else if (failure != null || !history.equals(source.history())) {
                     restarts++;
                     run(read);
@@ -215,7 +212,7 @@ public final class PagedRead<R> {
     if (range.hasChosenRevision() && (isFuture || is(failure, EtcdError.COMPACTED))) {
       throw new RevisionLostException();
     }
-    throw new CompletionException(cause(failure));
+    throw new CompletionException(Completions.unwrap(failure));
   }
 
   private static Op.Nested counting(Op.Nested txn) {

@@ -11,6 +11,7 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.ScanOptions;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.protocol.EtcdError;
 import java.util.Collections;
@@ -164,7 +165,7 @@ public final class Scan implements Flow.Subscription {
   }
 
   private Throwable withRemedy(Throwable failure) {
-    if (options.revision() == 0 && PagedRead.cause(failure) instanceof CompactedException e) {
+    if (options.revision() == 0 && Completions.unwrap(failure) instanceof CompactedException e) {
       String remedy =
           "; if the scan need not be one snapshot, use ScanOptions.withResumeAfterCompaction()";
       return new CompactedException(e.code(), e.requestedRevision(), e.getMessage() + remedy);

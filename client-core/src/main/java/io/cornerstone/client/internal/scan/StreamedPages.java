@@ -8,6 +8,7 @@ import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.KvWire;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.RangeStreamResponse;
@@ -15,7 +16,6 @@ import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +103,7 @@ public final class StreamedPages implements Pages {
   }
 
   private void failed(Parts lost, Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Completions.unwrap(failure);
     if (cause instanceof EtcdException e && e.code() == StatusCode.UNIMPLEMENTED) {
       isUnsupported.set(true);
     }

@@ -7,10 +7,10 @@ import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
-import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.EtcdError;
@@ -80,7 +80,7 @@ public final class SnapshotReader {
         .thenCompose(first -> withRest(first, ranges, size))
         .exceptionallyCompose(
             failure -> {
-              if (ClientFuture.unwrap(failure) instanceof CompactedException) {
+              if (Completions.unwrap(failure) instanceof CompactedException) {
                 isCompacted = true;
               }
               return size > 1 && hasTooManyOps(failure)
@@ -91,7 +91,7 @@ public final class SnapshotReader {
 
   /** Whether the server has refused a transaction for the number of its parts. */
   public static boolean hasTooManyOps(Throwable failure) {
-    return ClientFuture.unwrap(failure) instanceof EtcdException refused
+    return Completions.unwrap(failure) instanceof EtcdException refused
         && refused.error().orElse(null) == EtcdError.TOO_MANY_OPS;
   }
 

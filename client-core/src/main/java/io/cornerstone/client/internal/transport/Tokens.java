@@ -7,6 +7,7 @@ import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.input.TokenText;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -319,7 +319,7 @@ final class Tokens {
   }
 
   static EtcdException unwrapped(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Completions.unwrap(failure);
     return cause instanceof EtcdException refused
         ? refused
         : new EtcdException(StatusCode.INTERNAL, null, "the login failed: " + cause);

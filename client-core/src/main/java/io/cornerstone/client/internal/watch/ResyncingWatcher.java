@@ -20,6 +20,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -264,7 +264,7 @@ final class ResyncingWatcher implements Watcher {
   }
 
   private void listFailed(WatchEnd gap, Throwable failure) {
-    Throwable cause = failure instanceof CompletionException e ? e.getCause() : failure;
+    Throwable cause = Completions.unwrap(failure);
     if (closed || (cause instanceof EtcdException e && e.code() == StatusCode.CANCELLED)) {
       finish(new WatchEnd.Closed());
     } else if (cause instanceof CompactedException

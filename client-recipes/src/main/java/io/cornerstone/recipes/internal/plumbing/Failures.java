@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.plumbing;
 
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.text.SizeErrors;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
@@ -56,8 +57,7 @@ public final class Failures {
 
   /** Returns the original failure of a future, without {@link CompletionException}. */
   public static Throwable unwrap(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return failure instanceof CompletionException && cause != null ? cause : failure;
+    return Completions.unwrap(failure);
   }
 
   /** Whether the cluster has answered with this error. */

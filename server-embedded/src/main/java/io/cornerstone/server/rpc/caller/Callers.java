@@ -1,5 +1,6 @@
 package io.cornerstone.server.rpc.caller;
 
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.auth.AccessState;
@@ -15,7 +16,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
@@ -80,7 +80,7 @@ public final class Callers implements ServerInterceptor {
   }
 
   private static boolean isOutdated(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    Throwable cause = Completions.unwrap(failure);
     return cause instanceof RefusedException refused
         && (refused.error() == EtcdError.AUTH_OLD_REVISION
             || refused.error() == EtcdError.USER_EMPTY);

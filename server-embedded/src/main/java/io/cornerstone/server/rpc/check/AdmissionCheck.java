@@ -2,6 +2,7 @@ package io.cornerstone.server.rpc.check;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.AlarmMember;
 import io.cornerstone.protocol.AlarmRequest;
 import io.cornerstone.protocol.AlarmType;
@@ -18,7 +19,6 @@ import io.cornerstone.server.rpc.caller.Callers;
 import io.grpc.Context;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -81,7 +81,7 @@ public final class AdmissionCheck {
    * our client and the proxy repeat the write on another member.
    */
   private static CompletableFuture<Boolean> notProposed(Throwable failure) {
-    final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    final Throwable cause = Completions.unwrap(failure);
     return CompletableFuture.failedFuture(
         cause instanceof RefusedException refused
                 && refused.error() != EtcdError.REQUEST_TOO_MANY_REQUESTS
