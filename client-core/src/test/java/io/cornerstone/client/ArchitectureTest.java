@@ -120,7 +120,9 @@ class ArchitectureTest {
         .dependOnClassesThat(
             resideInAPackage("..internal..")
                 .and(not(resideInAPackage("..internal.flow..")))
-                // The default of Kv.putAll shares the client's implementation.
+                // Kv.putAll needs a default, or a user's own Kv would break. That default calls
+                // BulkPut, which writes through Kv. Without this cycle, the batching would need a
+                // second implementation.
                 .and(not(equivalentTo(BulkPut.class))))
         .check(CLASSES);
   }
