@@ -230,7 +230,77 @@ class LastValueSimulationTest {
           assertThat(scene.get(idle.get(0))).isEqualTo(7);
           assertThat(scene.get(idle.get(1))).isEqualTo(8);
           scene.site.pass(1);
-          assertThat(calls).containsExactly(DEFAULT, 7L, 8L);
+          assertThat(fresh.get()).isEqualTo(DEFAULT);
+          assertThat(calls).containsExactly(DEFAULT);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"deleted", "8", "9"})
+  void theListenersOfAWakingObjectStartFromItsOwnValue(String next) {
+    run(
+        scene -> {
+          scene.crowd();
+          scene.put("8");
+          CoordinatedConfig<Long> idle = scene.lookUp();
+          scene.site.pass(IDLE_SECONDS);
+          scene.put("bad");
+          List<Long> fresh = new ArrayList<>();
+          scene.lookUp().onChange(fresh::add);
+          List<Long> followed = new ArrayList<>();
+          idle.follow(followed::add);
+          idle.onChange(calls::add);
+          long expected = next.equals("deleted") ? DEFAULT : Long.parseLong(next);
+          if (next.equals("deleted")) {
+            scene.delete(NAME);
+          } else {
+            scene.put(next);
+          }
+
+          assertThat(idle.get()).isEqualTo(expected);
+          assertThat(calls).isEqualTo(expected == 8 ? List.of() : List.of(expected));
+          assertThat(followed).isEqualTo(expected == 8 ? List.of(8L) : List.of(8L, expected));
+          assertThat(fresh).isEqualTo(expected == DEFAULT ? List.of() : List.of(expected));
+        });
+  }
+
+  @Test
+  void theObjectThatWakesFirstDoesNotSetBackAnother() {
+    run(
+        scene -> {
+          scene.crowd();
+          List<CoordinatedConfig<Long>> idle = new ArrayList<>();
+          for (String value : List.of("7", "8")) {
+            scene.put(value);
+            idle.add(scene.lookUp());
+            scene.site.pass(IDLE_SECONDS);
+          }
+          scene.put("bad");
+
+          assertThat(scene.get(idle.get(0))).isEqualTo(7);
+          assertThat(scene.get(idle.get(1))).isEqualTo(8);
+          assertThat(scene.lookUp().get()).isNotEqualTo(DEFAULT);
+          assertThat(scene.get(idle.get(1))).isEqualTo(8);
+        });
+  }
+
+  @Test
+  void aWakingObjectBringsNoDeletedValueBackToOthers() {
+    run(
+        scene -> {
+          scene.crowd();
+          scene.put("8");
+          CoordinatedConfig<Long> idle = scene.lookUp();
+          scene.site.pass(IDLE_SECONDS);
+          scene.delete(NAME);
+          scene.put("bad");
+          CoordinatedConfig<Long> fresh = scene.lookUp();
+          fresh.onChange(calls::add);
+          scene.get(idle);
+          scene.site.pass(1);
+
+          assertThat(fresh.get()).isEqualTo(DEFAULT);
+          assertThat(calls).isEmpty();
         });
   }
 
