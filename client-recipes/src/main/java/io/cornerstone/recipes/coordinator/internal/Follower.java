@@ -2,18 +2,21 @@ package io.cornerstone.recipes.coordinator.internal;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.recipes.coordinator.internal.LiveCopy.Reading;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of keys in memory, such as a configuration, for an object that users never close. An
  * application usually keeps a few such objects in fields, so a coordinator keeps about its first
  * 200 copies up to date at all times. It closes each further copy when that is idle, and reads it
  * again at the next use. So any number of names takes bounded memory. Each new copy falls back on
- * the last value of the one before it, which this object or the coordinator still has.
+ * the last value of the one before it, which this object or the coordinator still has. An object
+ * that moves to a copy of others keeps its value to itself, since the key may have been deleted.
  *
  * @param <V> the recipe that has the copy
  * @param <T> its value
@@ -26,15 +29,17 @@ public final class Follower<V, T> {
   private final LiveCopy.Source<V, T> source;
   private final SharedStates.Handle<LiveCopy<V, T>> handle;
   private volatile LiveCopy<V, T> known;
+  private volatile @Nullable Reading<V, T> earlier; // What this object had when it moved there.
 
   private Follower(
       Context context,
       LiveCopy.Source<V, T> source,
-      SharedStates.Handle<LiveCopy<V, T>> handle,
+      Object key,
+      Supplier<LiveCopy<V, T>> opener,
       LiveCopy<V, T> first) {
     this.context = context;
     this.source = source;
-    this.handle = handle;
+    this.handle = context.states().handle(key, () -> inherit(opener.get()), Follower::close);
     this.known = first;
   }
 
@@ -52,13 +57,17 @@ public final class Follower<V, T> {
         () -> LiveCopy.open(context.client(), kind + " " + name, source);
     LiveCopy<V, T> first = opener.get();
     context.waits().settleRead(first.answered(), first);
-    SharedStates.Handle<LiveCopy<V, T>> handle =
-        context.states().handle(key, opener, Follower::close);
+    Follower<V, T> follower = new Follower<>(context, source, key, opener, first);
     if (!first.hasOwnReading()) {
-      handle.allOpen().forEach(first::fallBackOn);
+      follower.handle.allOpen().forEach(copy -> first.fallBackOn(copy.last()));
     }
-    handle.adopt(first, first.read().isDone(), WEIGHT + name.length());
-    return new Follower<>(context, source, handle, first);
+    follower.handle.adopt(first, first.read().isDone(), WEIGHT + name.length());
+    return follower;
+  }
+
+  private LiveCopy<V, T> inherit(LiveCopy<V, T> opened) {
+    opened.fallBackOn(known.latest(earlier));
+    return opened;
   }
 
   private static CompletableFuture<?> close(Registration copy) {
@@ -74,7 +83,7 @@ public final class Follower<V, T> {
         awaitRead(copy);
       }
     }
-    return known.shown();
+    return known.shown(earlier);
   }
 
   /** The value of the {@linkplain #current current} copy. */
@@ -83,9 +92,11 @@ public final class Follower<V, T> {
   }
 
   private void awaitRead(LiveCopy<V, T> copy) {
-    copy.fallBackOn(known);
     copy.awaitAnswer();
-    known = copy;
+    synchronized (this) {
+      earlier = copy.latest(known.latest(earlier));
+      known = copy;
+    }
   }
 
   /** Keeps the copy open until the coordinator is closed. */
@@ -101,13 +112,13 @@ public final class Follower<V, T> {
 
   /** Reports each later change. */
   public Registration onChange(Consumer<? super T> listener) {
-    return listen(copy -> copy.onChange(listener));
+    return listen(copy -> copy.onChange(earlier, listener));
   }
 
   /** Reports the current value, and then each change. */
   public Registration follow(Consumer<? super T> listener) {
     context.lifecycle().requireOpen();
-    return listen(copy -> copy.follow(source.get(known.shown()), listener));
+    return listen(copy -> copy.follow(earlier, source.get(copy.shown(earlier)), listener));
   }
 
   /** Adds a listener, and keeps the copy open as long as that. */

@@ -56,7 +56,7 @@ public final class LiveCopy<V, T> implements Registration {
   private boolean hasOwnReading;
 
   /** A valid value, the recipe that has read it, and when. */
-  private record Reading<V, T>(V recipe, T value, long nanos) {}
+  record Reading<V, T>(V recipe, T value, long nanos) {}
 
   /** The operations of one kind of recipe. None of them blocks. */
   public interface Source<V, T> {
@@ -108,9 +108,9 @@ public final class LiveCopy<V, T> implements Registration {
     return recipe;
   }
 
-  /** The recipe with the value to show, which may be that of an earlier copy. */
-  V shown() {
-    Reading<V, T> reading = last;
+  /** The recipe with the value to show to an object that has an earlier reading. */
+  V shown(@Nullable Reading<V, T> earlier) {
+    Reading<V, T> reading = latest(earlier);
     return reading != null ? reading.recipe() : recipe;
   }
 
@@ -118,20 +118,25 @@ public final class LiveCopy<V, T> implements Registration {
     return hasOwnReading;
   }
 
-  /** Takes the last value of another copy, unless this one has its own or a later one. */
-  void fallBackOn(LiveCopy<V, T> other) {
-    Reading<V, T> offered = other.last;
-    if (offered != null && takeIfLater(offered)) {
-      steps.execute(() -> report(requireNonNull(last).value()));
-    }
+  @Nullable Reading<V, T> last() {
+    return last;
   }
 
-  private synchronized boolean takeIfLater(Reading<V, T> offered) {
-    if (hasOwnReading || (last != null && offered.nanos() - last.nanos() <= 0)) {
-      return false;
+  /** The reading of another copy, unless this one has its own or a later one. */
+  synchronized @Nullable Reading<V, T> latest(@Nullable Reading<V, T> other) {
+    return other == null || hasOwnReading || (last != null && other.nanos() - last.nanos() <= 0)
+        ? last
+        : other;
+  }
+
+  /** Takes the {@link #latest} reading. Only for a copy that no object shows yet. */
+  void fallBackOn(@Nullable Reading<V, T> other) {
+    synchronized (this) {
+      last = latest(other);
     }
-    last = offered;
-    return true;
+    if (other != null) {
+      steps.execute(() -> value = requireNonNull(last).value());
+    }
   }
 
   private synchronized void takeOwn(Reading<V, T> reading) {
@@ -156,9 +161,18 @@ public final class LiveCopy<V, T> implements Registration {
     }
   }
 
-  /** Reports each later change. */
-  Registration onChange(Consumer<? super T> listener) {
-    return changes.add(listener);
+  /** Reports each later change of what is {@linkplain #shown shown}. */
+  synchronized Registration onChange(@Nullable Reading<V, T> earlier, Consumer<? super T> listener) {
+    if (earlier == null || latest(earlier) == last) {
+      return changes.add(listener);
+    }
+    ChangeListeners<T> calls = newListeners();
+    Registration calling = calls.add(listener);
+    Registration relaying = readings.add(new Distinct<>(calls, earlier.value()));
+    return () -> {
+      relaying.close();
+      calling.close();
+    };
   }
 
   /**
@@ -166,14 +180,15 @@ public final class LiveCopy<V, T> implements Registration {
    *
    * @param unread the current value if the keys have not been read yet
    */
-  Registration follow(T unread, Consumer<? super T> listener) {
+  Registration follow(@Nullable Reading<V, T> earlier, T unread, Consumer<? super T> listener) {
     ChangeListeners<T> calls = newListeners();
     Registration calling = calls.add(listener);
     Slot relaying = new Slot();
     steps.execute(
         () -> {
-          Distinct<T> relay = new Distinct<>(calls);
-          relay.accept(value != null ? value : unread);
+          Distinct<T> relay = new Distinct<>(calls, null);
+          Reading<V, T> reading = latest(earlier);
+          relay.accept(reading != null ? reading.value() : unread);
           relaying.put(readings.add(relay));
         });
     return () -> {
@@ -205,8 +220,9 @@ public final class LiveCopy<V, T> implements Registration {
     private final ChangeListeners<T> calls;
     private @Nullable T last;
 
-    Distinct(ChangeListeners<T> calls) {
+    Distinct(ChangeListeners<T> calls, @Nullable T last) {
       this.calls = calls;
+      this.last = last;
     }
 
     @Override
@@ -264,8 +280,9 @@ public final class LiveCopy<V, T> implements Registration {
 
     private void ready(T shown) {
       recipe = opened;
-      if (value == null) {
-        report(shown); // The stored value is invalid, and there is no earlier one.
+      if (value == null && last == null) { // The stored value is invalid, and none came before.
+        value = shown;
+        changes.report(shown);
       }
       steps.deliver(
           () -> {
