@@ -164,6 +164,42 @@ class LastValueSimulationTest {
   }
 
   @Test
+  void theLookupsOfAnOutageDoNotGetDearer() {
+    AtomicLong comparisons = new AtomicLong();
+    record Counted(long number, AtomicLong comparisons) {
+      @Override
+      public boolean equals(Object other) {
+        comparisons.incrementAndGet();
+        return other instanceof Counted counted && counted.number == number;
+      }
+
+      @Override
+      public int hashCode() {
+        return Long.hashCode(number);
+      }
+    }
+    Codec<Counted> codec =
+        Codec.of(
+            value -> DECIMAL.encode(value.number()),
+            bytes -> new Counted(DECIMAL.decode(bytes), comparisons));
+    run(
+        scene -> {
+          scene.put("8");
+          scene.app.coordinator.config(NAME, codec, new Counted(DEFAULT, comparisons));
+          scene.site.disconnect(scene.app);
+          scene.site.pass(20);
+          int lookups = 200;
+          for (int i = 0; i < lookups; i++) {
+            Counted fallback = new Counted(DEFAULT, comparisons);
+            assertThat(scene.app.coordinator.config(NAME, codec, fallback).get().number())
+                .isEqualTo(8);
+          }
+
+          assertThat(comparisons).hasValueLessThan(10L * lookups);
+        });
+  }
+
+  @Test
   void aSecondLookupOfAServiceInAnOutageHasTheLastInstances() {
     run(
         scene -> {
