@@ -59,7 +59,7 @@ public final class Follower<V, T> {
     context.waits().settleRead(first.answered(), first);
     Follower<V, T> follower = new Follower<>(context, source, key, opener, first);
     if (!first.hasOwnReading()) {
-      follower.handle.allOpen().forEach(copy -> first.fallBackOn(copy.last()));
+      follower.handle.someOpen().forEach(copy -> first.fallBackOn(copy.last()));
     }
     follower.handle.adopt(first, first.read().isDone(), WEIGHT + name.length());
     return follower;

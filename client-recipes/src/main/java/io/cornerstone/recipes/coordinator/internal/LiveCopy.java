@@ -162,7 +162,8 @@ public final class LiveCopy<V, T> implements Registration {
   }
 
   /** Reports each later change of what is {@linkplain #shown shown}. */
-  synchronized Registration onChange(@Nullable Reading<V, T> earlier, Consumer<? super T> listener) {
+  synchronized Registration onChange(
+      @Nullable Reading<V, T> earlier, Consumer<? super T> listener) {
     if (earlier == null || latest(earlier) == last) {
       return changes.add(listener);
     }

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,11 +35,15 @@ public final class SharedStates {
   /** The total weight of the {@linkplain Handle#adopt adopted} states that are never idle. */
   private static final int PERMANENT_WEIGHT_MAX = 1 << 16;
 
+  /** In an outage, each lookup leaves an open state. Those of fields and listeners are older. */
+  private static final int OLDEST_MAX = 16;
+
   private final Environment environment;
   private final Object lock =
       new Object(); // Guards these collections, the entries and the handles.
   private final Map<Object, Entry<?>> byKey = new HashMap<>();
   private final Set<Entry<?>> open = new LinkedHashSet<>(); // Also those that were replaced.
+  private final Map<Object, Set<Entry<?>>> besideByKey = new HashMap<>(); // Open, but not in byKey.
   private int permanentWeight;
   private boolean hasTimers = true;
   private volatile boolean isClosed;
@@ -194,6 +199,10 @@ public final class SharedStates {
         if (replaced != null) {
           replaced.weigh(0); // If it is in use, it stays until it is idle.
         }
+        Entry<?> beside = replaces ? replaced : entry;
+        if (beside != null) {
+          besideByKey.computeIfAbsent(key, any -> new LinkedHashSet<>()).add(beside);
+        }
         entry.weigh(permanentWeight + weight <= PERMANENT_WEIGHT_MAX ? weight : 0);
         unwanted = isClosed ? entry : replaced != null && replaced.users == 0 ? replaced : null;
         if (unwanted != null) {
@@ -210,11 +219,14 @@ public final class SharedStates {
       return Optional.ofNullable(last).filter(entry -> entry.isOpen).map(entry -> entry.state);
     }
 
-    /** All open states with this key, also replaced ones. It looks at the states of all keys. */
+    /** The shared state of this key, and the oldest of its other open states. */
     @SuppressWarnings("unchecked") // The key determines the type.
-    public List<V> allOpen() {
+    public List<V> someOpen() {
       synchronized (lock) {
-        return open.stream().filter(one -> one.key.equals(key)).map(one -> (V) one.state).toList();
+        Stream<Entry<?>> others = besideByKey.getOrDefault(key, Set.of()).stream();
+        return Stream.concat(Stream.ofNullable(byKey.get(key)), others.limit(OLDEST_MAX))
+            .map(one -> (V) one.state)
+            .toList();
       }
     }
 
@@ -300,6 +312,10 @@ public final class SharedStates {
       weigh(0);
       open.remove(this);
       byKey.remove(key, this);
+      Set<Entry<?>> beside = besideByKey.get(key);
+      if (beside != null && beside.remove(this) && beside.isEmpty()) {
+        besideByKey.remove(key);
+      }
       stopTimer();
     }
 
