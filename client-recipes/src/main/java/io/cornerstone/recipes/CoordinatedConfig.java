@@ -12,11 +12,12 @@ import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.Follower;
 import io.cornerstone.recipes.coordinator.internal.LiveCopy;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
-import io.cornerstone.recipes.internal.plumbing.FirstValueListener;
+import io.cornerstone.recipes.internal.plumbing.WithEarlierValue;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link LiveConfig} of a {@link Coordinator}, with a default value.
@@ -30,9 +31,10 @@ import java.util.function.Supplier;
  * further one while that is idle and has no listener; the next call then reads it again, and waits
  * for at most a second.
  *
- * <p>In an outage, or if the stored value is invalid, an object keeps its last valid value, also
- * after an idle time. A new lookup gets that value if the coordinator still follows the key with
- * the same codec object and default. Otherwise it gets the default.
+ * <p>In an outage, or if the stored value is invalid, a new lookup has the last value of the
+ * coordinator's copy with the same key, codec object and default. If that copy was closed as idle,
+ * the lookup has the default. An idle object has its own last value, unless another object has
+ * opened the copy again, which it then shares.
  *
  * @param <T> the type of the configuration
  */
@@ -78,11 +80,7 @@ public final class CoordinatedConfig<T> implements Supplier<T> {
     return config.onChange(listener);
   }
 
-  /**
-   * The asynchronous recipe. It follows the key until the coordinator closes it. It knows only the
-   * values that it has read itself, so it can have the default while {@link #get} has an earlier
-   * valid value.
-   */
+  /** The asynchronous recipe. It follows the key until the coordinator closes it. */
   public LiveConfig<T> async() {
     return config.keep();
   }
@@ -90,20 +88,14 @@ public final class CoordinatedConfig<T> implements Supplier<T> {
   private record Source<T>(Client client, String key, Codec<T> codec, T defaultValue)
       implements LiveCopy.Source<LiveConfig<T>, T> {
     @Override
-    public LiveConfig<T> open() {
-      return LiveConfig.openWithDefault(client, key, codec, defaultValue);
+    public LiveConfig<T> open(@Nullable T last) {
+      Codec<T> own = last == null ? codec : new WithEarlierValue<>(codec, last);
+      return LiveConfig.openWithDefault(client, key, own, defaultValue);
     }
 
     @Override
     public CompletableFuture<?> ready(LiveConfig<T> config) {
       return config.ready();
-    }
-
-    @Override
-    public CompletableFuture<?> valid(LiveConfig<T> config) {
-      CompletableFuture<T> first = new ParkingFuture<>();
-      Registration unused = config.listen((FirstValueListener<T>) first::complete);
-      return first;
     }
 
     /** Once it is ready, the recipe tries again by itself. */

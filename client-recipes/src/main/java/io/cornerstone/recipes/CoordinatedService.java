@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.Follower;
 import io.cornerstone.recipes.coordinator.internal.LiveCopy;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link Service} of a {@link Coordinator}. It keeps the instances in memory, also in an outage
@@ -34,8 +34,8 @@ import java.util.function.Consumer;
  * further one while that is idle and has no listener; the next call then reads it again, and waits
  * for at most a second.
  *
- * <p>In an outage, a new lookup gets the last known instances if the coordinator still follows the
- * service with the same codec object. Otherwise it gets none.
+ * <p>In an outage, a new lookup has the last known instances if the coordinator still follows the
+ * service with the same codec object. Otherwise it has none.
  *
  * @param <T> the type of the description of an instance
  */
@@ -121,19 +121,13 @@ public final class CoordinatedService<T> {
   private record Source<T>(Service<T> service, SessionKeeper sessions)
       implements LiveCopy.Source<ServiceView<T>, List<T>> {
     @Override
-    public ServiceView<T> open() {
+    public ServiceView<T> open(@Nullable List<T> last) {
       return service.discover(sessions);
     }
 
     @Override
     public CompletableFuture<?> ready(ServiceView<T> view) {
       return view.ready();
-    }
-
-    /** A view leaves out invalid instances, and the rest is a valid list. */
-    @Override
-    public CompletableFuture<?> valid(ServiceView<T> view) {
-      return ParkingFuture.completedFuture(null);
     }
 
     @Override

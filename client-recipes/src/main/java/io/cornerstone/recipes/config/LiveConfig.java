@@ -18,8 +18,8 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
-import io.cornerstone.recipes.internal.plumbing.FirstValueListener;
 import io.cornerstone.recipes.internal.plumbing.Slot;
+import io.cornerstone.recipes.internal.plumbing.WithEarlierValue;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,17 +66,9 @@ public final class LiveConfig<T> implements AutoCloseable {
   private final @Nullable T defaultValue;
   private final ChangeListeners<T> listeners;
   private final CompletableFuture<LiveConfig<T>> ready = new ParkingFuture<>();
-  private final CompletableFuture<T> firstValue = new ParkingFuture<>();
   private final Slot follower = new Slot();
   private volatile @Nullable T value; // Null before the first valid value.
   private @Nullable KeyValue version; // The last one that was received.
-
-  private enum Origin {
-    /** A valid value, or the default for a missing key. */
-    CLUSTER,
-    /** The default in place of an invalid value. */
-    STAND_IN
-  }
 
   private LiveConfig(
       Client client,
@@ -164,10 +156,6 @@ public final class LiveConfig<T> implements AutoCloseable {
    * @return removes the listener
    */
   public Registration listen(Consumer<? super T> listener) {
-    if (listener instanceof FirstValueListener) {
-      var unused = firstValue.thenAccept(listener);
-      return () -> {};
-    }
     return listeners.add(listener);
   }
 
@@ -207,27 +195,32 @@ public final class LiveConfig<T> implements AutoCloseable {
       decoded = decode(kv.value());
     } catch (Throwable e) {
       LOG.warn("the new configuration is invalid; the previous one stays in use: key={}", key, e);
-      if (value == null && defaultValue != null) {
-        use(defaultValue, Origin.STAND_IN);
+      if (value == null && codec instanceof WithEarlierValue<T> earlier) {
+        use(earlier.value());
+      } else if (value == null) {
+        useDefault();
       }
       return;
     }
     if (lastGood != null) {
       save(lastGood, kv.value());
     }
-    use(decoded, Origin.CLUSTER);
+    use(decoded);
   }
 
   private T decode(Bytes encoded) {
     return requireNonNull(codec.decode(encoded), "the codec returned null");
   }
 
-  private void use(T decoded, Origin origin) {
+  private void useDefault() {
+    if (defaultValue != null) {
+      use(defaultValue);
+    }
+  }
+
+  private void use(T decoded) {
     boolean isNew = !decoded.equals(value);
     value = decoded;
-    if (origin == Origin.CLUSTER) {
-      firstValue.complete(decoded);
-    }
     if (isNew) {
       listeners.report(decoded);
     }
@@ -241,9 +234,7 @@ public final class LiveConfig<T> implements AutoCloseable {
       KeyValue kv = keys.get(key);
       if (kv == null) {
         version = null;
-        if (defaultValue != null) {
-          use(defaultValue, Origin.CLUSTER);
-        }
+        useDefault();
       } else if (!kv.equals(version)) { // A restored cluster uses revisions again.
         version = kv;
         changed(kv);

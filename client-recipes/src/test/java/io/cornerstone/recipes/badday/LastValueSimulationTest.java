@@ -248,26 +248,17 @@ class LastValueSimulationTest {
   }
 
   @Test
-  void aFreshLookupOfAnIdleNameGetsTheDefaultAndTakesNothingFromIdleObjects() {
+  void aFreshLookupOfAnIdleNameGetsTheDefaultAndAWakingObjectSharesIt() {
     run(
         scene -> {
           scene.crowd();
-          List<CoordinatedConfig<Long>> idle = new ArrayList<>();
-          for (String value : List.of("7", "8")) {
-            scene.put(value);
-            idle.add(scene.lookUp());
-            scene.site.pass(IDLE_SECONDS);
-          }
+          scene.put("8");
+          CoordinatedConfig<Long> idle = scene.lookUp();
+          scene.site.pass(IDLE_SECONDS);
           scene.put("bad");
-          CoordinatedConfig<Long> fresh = scene.lookUp();
-          fresh.follow(calls::add);
 
-          assertThat(fresh.get()).isEqualTo(DEFAULT);
-          assertThat(scene.get(idle.get(0))).isEqualTo(7);
-          assertThat(scene.get(idle.get(1))).isEqualTo(8);
-          scene.site.pass(1);
-          assertThat(fresh.get()).isEqualTo(DEFAULT);
-          assertThat(calls).containsExactly(DEFAULT);
+          assertThat(scene.lookUp().get()).isEqualTo(DEFAULT);
+          assertThat(scene.get(idle)).isEqualTo(DEFAULT);
         });
   }
 
@@ -281,11 +272,10 @@ class LastValueSimulationTest {
           CoordinatedConfig<Long> idle = scene.lookUp();
           scene.site.pass(IDLE_SECONDS);
           scene.put("bad");
-          List<Long> fresh = new ArrayList<>();
-          scene.lookUp().onChange(fresh::add);
           List<Long> followed = new ArrayList<>();
           idle.follow(followed::add);
           idle.onChange(calls::add);
+          scene.site.pass(1);
           long expected = next.equals("deleted") ? DEFAULT : Long.parseLong(next);
           if (next.equals("deleted")) {
             scene.delete(NAME);
@@ -296,27 +286,6 @@ class LastValueSimulationTest {
           assertThat(idle.get()).isEqualTo(expected);
           assertThat(calls).isEqualTo(expected == 8 ? List.of() : List.of(expected));
           assertThat(followed).isEqualTo(expected == 8 ? List.of(8L) : List.of(8L, expected));
-          assertThat(fresh).isEqualTo(expected == DEFAULT ? List.of() : List.of(expected));
-        });
-  }
-
-  @Test
-  void theObjectThatWakesFirstDoesNotSetBackAnother() {
-    run(
-        scene -> {
-          scene.crowd();
-          List<CoordinatedConfig<Long>> idle = new ArrayList<>();
-          for (String value : List.of("7", "8")) {
-            scene.put(value);
-            idle.add(scene.lookUp());
-            scene.site.pass(IDLE_SECONDS);
-          }
-          scene.put("bad");
-
-          assertThat(scene.get(idle.get(0))).isEqualTo(7);
-          assertThat(scene.get(idle.get(1))).isEqualTo(8);
-          assertThat(scene.lookUp().get()).isNotEqualTo(DEFAULT);
-          assertThat(scene.get(idle.get(1))).isEqualTo(8);
         });
   }
 

@@ -2,21 +2,16 @@ package io.cornerstone.recipes.coordinator.internal;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.ParkingFuture;
-import io.cornerstone.recipes.coordinator.internal.LiveCopy.Reading;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A copy of keys in memory, such as a configuration, for an object that users never close. An
  * application usually keeps a few such objects in fields, so a coordinator keeps about its first
  * 200 copies up to date at all times. It closes each further copy when that is idle, and reads it
- * again at the next use. So any number of names takes bounded memory. Each new copy falls back on
- * the last value of the one before it, which this object or the coordinator still has. An object
- * that moves to a copy of others keeps its value to itself, since the key may have been deleted.
+ * again at the next use. So any number of names takes bounded memory.
  *
  * @param <V> the recipe that has the copy
  * @param <T> its value
@@ -29,23 +24,31 @@ public final class Follower<V, T> {
   private final LiveCopy.Source<V, T> source;
   private final SharedStates.Handle<LiveCopy<V, T>> handle;
   private volatile LiveCopy<V, T> known;
-  private volatile @Nullable Reading<V, T> earlier; // What this object had when it moved there.
+  private volatile LiveCopy<V, T> awaited; // It replaces the known copy when its keys are read.
 
   private Follower(
       Context context,
-      LiveCopy.Source<V, T> source,
+      String subject,
       Object key,
-      Supplier<LiveCopy<V, T>> opener,
+      LiveCopy.Source<V, T> source,
       LiveCopy<V, T> first) {
     this.context = context;
     this.source = source;
-    this.handle = context.states().handle(key, () -> inherit(opener.get()), Follower::close);
     this.known = first;
+    this.awaited = first;
+    this.handle =
+        context
+            .states()
+            .handle(
+                key,
+                () -> LiveCopy.open(context.client(), subject, source, known),
+                Follower::close);
   }
 
   /**
    * Reads the keys, so that the caller sees all earlier writes. The new copy replaces that of
-   * earlier lookups with the same key, so their watchers do not pile up.
+   * earlier lookups with the same key, so their watchers do not pile up. It starts from the last
+   * value of that copy.
    *
    * @param kind names the recipe in the log, such as "service"
    */
@@ -53,21 +56,13 @@ public final class Follower<V, T> {
       Context context, String kind, String name, Object key, LiveCopy.Source<V, T> source)
       throws InterruptedException {
     context.lifecycle().requireOpen();
-    Supplier<LiveCopy<V, T>> opener =
-        () -> LiveCopy.open(context.client(), kind + " " + name, source);
-    LiveCopy<V, T> first = opener.get();
+    String subject = kind + " " + name;
+    LiveCopy<V, T> earlier = context.states().<LiveCopy<V, T>>shared(key).orElse(null);
+    LiveCopy<V, T> first = LiveCopy.open(context.client(), subject, source, earlier);
     context.waits().settleRead(first.answered(), first);
-    Follower<V, T> follower = new Follower<>(context, source, key, opener, first);
-    if (!first.hasOwnReading()) {
-      follower.handle.someOpen().forEach(copy -> first.fallBackOn(copy.last()));
-    }
+    Follower<V, T> follower = new Follower<>(context, subject, key, source, first);
     follower.handle.adopt(first, first.read().isDone(), WEIGHT + name.length());
     return follower;
-  }
-
-  private LiveCopy<V, T> inherit(LiveCopy<V, T> opened) {
-    opened.fallBackOn(known.latest(earlier));
-    return opened;
   }
 
   private static CompletableFuture<?> close(Registration copy) {
@@ -75,7 +70,7 @@ public final class Follower<V, T> {
     return ParkingFuture.completedFuture(null);
   }
 
-  /** The current copy, or the last one while the cluster serves no valid value. */
+  /** The current copy, or the last one while the cluster does not answer. */
   public V current() {
     if (!context.states().isClosed()) {
       LiveCopy<V, T> copy = handle.get();
@@ -83,7 +78,7 @@ public final class Follower<V, T> {
         awaitRead(copy);
       }
     }
-    return known.shown(earlier);
+    return known.shown();
   }
 
   /** The value of the {@linkplain #current current} copy. */
@@ -92,9 +87,12 @@ public final class Follower<V, T> {
   }
 
   private void awaitRead(LiveCopy<V, T> copy) {
+    if (copy != awaited) {
+      awaited = copy;
+      var unused = copy.read().thenRun(() -> known = copy);
+    }
     copy.awaitAnswer();
-    synchronized (this) {
-      earlier = copy.latest(known.latest(earlier));
+    if (copy.read().isDone()) {
       known = copy;
     }
   }
@@ -112,13 +110,13 @@ public final class Follower<V, T> {
 
   /** Reports each later change. */
   public Registration onChange(Consumer<? super T> listener) {
-    return listen(copy -> copy.onChange(earlier, listener));
+    return listen(copy -> copy.onChange(listener));
   }
 
   /** Reports the current value, and then each change. */
   public Registration follow(Consumer<? super T> listener) {
     context.lifecycle().requireOpen();
-    return listen(copy -> copy.follow(earlier, source.get(copy.shown(earlier)), listener));
+    return listen(copy -> copy.follow(source.get(known.shown()), listener));
   }
 
   /** Adds a listener, and keeps the copy open as long as that. */

@@ -1,8 +1,5 @@
 package io.cornerstone.recipes.coordinator.internal;
 
-import static java.util.Objects.requireNonNull;
-
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
@@ -23,8 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A service or a configuration in memory, with its listeners. When the cluster refuses the
  * asynchronous recipe, this object keeps the last value and opens the recipe again. Until it has
- * read a valid value itself, it shows the latest one of the copies that it {@linkplain #fallBackOn
- * falls back on}.
+ * read its keys, it shows the last value of an earlier copy, if it has one.
  *
  * @param <V> the asynchronous recipe
  * @param <T> its value
@@ -49,24 +45,18 @@ public final class LiveCopy<V, T> implements Registration {
 
   private volatile V recipe; // The last one that was read, or else the first.
   private volatile boolean isClosed;
-  private volatile @Nullable Reading<V, T> last; // Of this copy, or else of an earlier one.
-  private @Nullable T value; // What the listeners got last. Only steps use it.
-
-  @GuardedBy("this")
-  private boolean hasOwnReading;
-
-  /** A valid value, the recipe that has read it, and when. */
-  record Reading<V, T>(V recipe, T value, long nanos) {}
+  private volatile V shown; // The same, or at first that of the earlier copy.
+  private volatile @Nullable T value; // Null until this or an earlier copy has read its keys.
 
   /** The operations of one kind of recipe. None of them blocks. */
   public interface Source<V, T> {
-    V open();
+    /**
+     * @param last is meant to stand in for a stored value that is invalid
+     */
+    V open(@Nullable T last);
 
     /** Completes when the recipe has read its keys; fails if the cluster refuses that. */
     CompletableFuture<?> ready(V recipe);
-
-    /** Completes before the recipe reports anything but a stand-in for an invalid value. */
-    CompletableFuture<?> valid(V recipe);
 
     /** Fails when the recipe gives up. */
     CompletableFuture<?> ended(V recipe);
@@ -82,7 +72,8 @@ public final class LiveCopy<V, T> implements Registration {
     void close(V recipe);
   }
 
-  private LiveCopy(Client client, String subject, Source<V, T> source) {
+  private LiveCopy(
+      Client client, String subject, Source<V, T> source, @Nullable LiveCopy<V, T> earlier) {
     this.client = client;
     this.subject = subject;
     this.source = source;
@@ -91,11 +82,14 @@ public final class LiveCopy<V, T> implements Registration {
     this.patience = Deadline.after(PATIENCE, client);
     this.changes = newListeners();
     this.readings = newListeners();
-    this.recipe = source.open();
+    this.value = earlier == null ? null : earlier.value;
+    this.recipe = source.open(value);
+    this.shown = earlier == null || value == null ? recipe : earlier.shown;
   }
 
-  static <V, T> LiveCopy<V, T> open(Client client, String subject, Source<V, T> source) {
-    LiveCopy<V, T> copy = new LiveCopy<>(client, subject, source);
+  static <V, T> LiveCopy<V, T> open(
+      Client client, String subject, Source<V, T> source, @Nullable LiveCopy<V, T> earlier) {
+    LiveCopy<V, T> copy = new LiveCopy<>(client, subject, source, earlier);
     copy.new Opening(copy.recipe).start();
     return copy;
   }
@@ -108,40 +102,9 @@ public final class LiveCopy<V, T> implements Registration {
     return recipe;
   }
 
-  /** The recipe with the value to show to an object that has an earlier reading. */
-  V shown(@Nullable Reading<V, T> earlier) {
-    Reading<V, T> reading = latest(earlier);
-    return reading != null ? reading.recipe() : recipe;
-  }
-
-  synchronized boolean hasOwnReading() {
-    return hasOwnReading;
-  }
-
-  @Nullable Reading<V, T> last() {
-    return last;
-  }
-
-  /** The reading of another copy, unless this one has its own or a later one. */
-  synchronized @Nullable Reading<V, T> latest(@Nullable Reading<V, T> other) {
-    return other == null || hasOwnReading || (last != null && other.nanos() - last.nanos() <= 0)
-        ? last
-        : other;
-  }
-
-  /** Takes the {@link #latest} reading. Only for a copy that no object shows yet. */
-  void fallBackOn(@Nullable Reading<V, T> other) {
-    synchronized (this) {
-      last = latest(other);
-    }
-    if (other != null) {
-      steps.execute(() -> value = requireNonNull(last).value());
-    }
-  }
-
-  private synchronized void takeOwn(Reading<V, T> reading) {
-    hasOwnReading = true;
-    last = reading;
+  /** The recipe whose value callers get. It may be closed. */
+  V shown() {
+    return shown;
   }
 
   /** Completes with the first answer of the cluster; fails if that is a refusal. */
@@ -161,19 +124,9 @@ public final class LiveCopy<V, T> implements Registration {
     }
   }
 
-  /** Reports each later change of what is {@linkplain #shown shown}. */
-  synchronized Registration onChange(
-      @Nullable Reading<V, T> earlier, Consumer<? super T> listener) {
-    if (earlier == null || latest(earlier) == last) {
-      return changes.add(listener);
-    }
-    ChangeListeners<T> calls = newListeners();
-    Registration calling = calls.add(listener);
-    Registration relaying = readings.add(new Distinct<>(calls, earlier.value()));
-    return () -> {
-      relaying.close();
-      calling.close();
-    };
+  /** Reports each later change. */
+  Registration onChange(Consumer<? super T> listener) {
+    return changes.add(listener);
   }
 
   /**
@@ -181,15 +134,14 @@ public final class LiveCopy<V, T> implements Registration {
    *
    * @param unread the current value if the keys have not been read yet
    */
-  Registration follow(@Nullable Reading<V, T> earlier, T unread, Consumer<? super T> listener) {
+  Registration follow(T unread, Consumer<? super T> listener) {
     ChangeListeners<T> calls = newListeners();
     Registration calling = calls.add(listener);
     Slot relaying = new Slot();
     steps.execute(
         () -> {
-          Distinct<T> relay = new Distinct<>(calls, null);
-          Reading<V, T> reading = latest(earlier);
-          relay.accept(reading != null ? reading.value() : unread);
+          Distinct<T> relay = new Distinct<>(calls);
+          relay.accept(value != null ? value : unread);
           relaying.put(readings.add(relay));
         });
     return () -> {
@@ -221,9 +173,8 @@ public final class LiveCopy<V, T> implements Registration {
     private final ChangeListeners<T> calls;
     private @Nullable T last;
 
-    Distinct(ChangeListeners<T> calls, @Nullable T last) {
+    Distinct(ChangeListeners<T> calls) {
       this.calls = calls;
-      this.last = last;
     }
 
     @Override
@@ -246,44 +197,24 @@ public final class LiveCopy<V, T> implements Registration {
 
     void start() {
       attempt.put(() -> source.close(opened));
-      CompletableFuture<?> valid = source.valid(opened);
-      Immediate<T> listener =
-          next -> {
-            if (valid.isDone()) {
-              steps.execute(() -> changed(next));
-            }
-          };
+      Immediate<T> listener = next -> steps.execute(() -> changed(next));
       Registration unused = source.listen(opened, listener); // It ends with the recipe.
       // The value is taken outside of a step, because that can run the user's codec.
       steps.whenDone(
-          source.ready(opened).thenApply(ready -> takeFirst(valid)), this::ready, this::refused);
-    }
-
-    /** Returns what the recipe shows now, and passes on its first valid value when there is one. */
-    private T takeFirst(CompletableFuture<?> valid) {
-      steps.whenDone(valid.thenApply(any -> source.get(opened)), this::first, this::refused);
-      return source.get(opened);
+          source.ready(opened).thenApply(ready -> source.get(opened)), this::ready, this::refused);
     }
 
     private void changed(T next) {
       hasValue = true;
       recipe = opened;
-      takeOwn(new Reading<>(opened, next, Environment.of(client).nanos()));
+      shown = opened;
       report(next);
     }
 
     /** The recipe does not report an empty service, or what it has read before the listener. */
-    private void first(T first) {
+    private void ready(T first) {
       if (!hasValue) {
         changed(first);
-      }
-    }
-
-    private void ready(T shown) {
-      recipe = opened;
-      if (value == null && last == null) { // The stored value is invalid, and none came before.
-        value = shown;
-        changes.report(shown);
       }
       steps.deliver(
           () -> {
@@ -296,7 +227,8 @@ public final class LiveCopy<V, T> implements Registration {
     private void refused(Throwable refusal) {
       steps.deliver(() -> answered.completeExceptionally(refusal));
       if (!isClosed && !Failures.isClientClosed(refusal)) {
-        attempt.put(refusals.retry(refusal.getMessage(), () -> new Opening(source.open()).start()));
+        attempt.put(
+            refusals.retry(refusal.getMessage(), () -> new Opening(source.open(value)).start()));
       }
     }
   }

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,15 +34,11 @@ public final class SharedStates {
   /** The total weight of the {@linkplain Handle#adopt adopted} states that are never idle. */
   private static final int PERMANENT_WEIGHT_MAX = 1 << 16;
 
-  /** In an outage, each lookup leaves an open state. Those of fields and listeners are older. */
-  private static final int OLDEST_MAX = 16;
-
   private final Environment environment;
   private final Object lock =
       new Object(); // Guards these collections, the entries and the handles.
   private final Map<Object, Entry<?>> byKey = new HashMap<>();
   private final Set<Entry<?>> open = new LinkedHashSet<>(); // Also those that were replaced.
-  private final Map<Object, Set<Entry<?>>> besideByKey = new HashMap<>(); // Open, but not in byKey.
   private int permanentWeight;
   private boolean hasTimers = true;
   private volatile boolean isClosed;
@@ -78,6 +73,14 @@ public final class SharedStates {
   /** As {@link #handle(Object, Supplier, Function)}, for a state that needs no closing. */
   public <V> Handle<V> handle(Object key, Supplier<V> opener) {
     return handle(key, opener, idle -> ParkingFuture.completedFuture(null));
+  }
+
+  /** The state that the handles of this key share, without opening it. */
+  @SuppressWarnings("unchecked") // The key determines the type.
+  public <V> Optional<V> shared(Object key) {
+    synchronized (lock) {
+      return Optional.ofNullable(byKey.get(key)).map(entry -> (V) entry.state);
+    }
   }
 
   public boolean isClosed() {
@@ -195,13 +198,9 @@ public final class SharedStates {
       synchronized (lock) {
         last = entry;
         open.add(entry);
-        Entry<?> replaced = replaces ? byKey.put(key, entry) : null;
+        Entry<?> replaced = replaces || !byKey.containsKey(key) ? byKey.put(key, entry) : null;
         if (replaced != null) {
           replaced.weigh(0); // If it is in use, it stays until it is idle.
-        }
-        Entry<?> beside = replaces ? replaced : entry;
-        if (beside != null) {
-          besideByKey.computeIfAbsent(key, any -> new LinkedHashSet<>()).add(beside);
         }
         entry.weigh(permanentWeight + weight <= PERMANENT_WEIGHT_MAX ? weight : 0);
         unwanted = isClosed ? entry : replaced != null && replaced.users == 0 ? replaced : null;
@@ -217,17 +216,6 @@ public final class SharedStates {
     /** The state, without opening it. */
     public Optional<V> ifOpen() {
       return Optional.ofNullable(last).filter(entry -> entry.isOpen).map(entry -> entry.state);
-    }
-
-    /** The shared state of this key, and the oldest of its other open states. */
-    @SuppressWarnings("unchecked") // The key determines the type.
-    public List<V> someOpen() {
-      synchronized (lock) {
-        Stream<Entry<?>> others = besideByKey.getOrDefault(key, Set.of()).stream();
-        return Stream.concat(Stream.ofNullable(byKey.get(key)), others.limit(OLDEST_MAX))
-            .map(one -> (V) one.state)
-            .toList();
-      }
     }
 
     /** Closes the state now. The next use opens it again. */
@@ -312,10 +300,6 @@ public final class SharedStates {
       weigh(0);
       open.remove(this);
       byKey.remove(key, this);
-      Set<Entry<?>> beside = besideByKey.get(key);
-      if (beside != null && beside.remove(this) && beside.isEmpty()) {
-        besideByKey.remove(key);
-      }
       stopTimer();
     }
 
