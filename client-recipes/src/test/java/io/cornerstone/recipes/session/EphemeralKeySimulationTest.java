@@ -7,7 +7,9 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
+import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EphemeralKeySimulationTest {
   private static final Duration TTL = Duration.ofSeconds(3);
   private static final Duration MOMENT = Duration.ofSeconds(1);
+  private static final String LIMIT_OF_GRPC = "grpc: received message larger than max (90 vs. 50)";
 
   @Test
   void comesBackWithItsLastValueAfterALostSessionAndADeletion() {
@@ -130,6 +133,39 @@ class EphemeralKeySimulationTest {
           world.await(client.kv().delete("k"));
           world.advance(MOMENT);
           assertThat(read(world, client)).hasValue(expected);
+        });
+  }
+
+  @Test
+  void goesBackToItsStoredValueIfAWrapperRefusesInTheWordsOfGrpc() {
+    assertGoesBackAfter(new EtcdException(StatusCode.RESOURCE_EXHAUSTED, null, LIMIT_OF_GRPC));
+  }
+
+  /** Behind a proxy with a namespace, both attempts end like this. */
+  @Test
+  void goesBackToItsStoredValueIfTheClientCannotTellWhichMessageWasTooLarge() {
+    var unknown = new IndeterminateException(StatusCode.RESOURCE_EXHAUSTED, null, LIMIT_OF_GRPC);
+    assertGoesBackAfter(unknown, unknown);
+  }
+
+  private static void assertGoesBackAfter(EtcdException... failures) {
+    Simulation.run(
+        1,
+        world -> {
+          Client client = world.cluster(1).newClient();
+          TappedClient tapped = new TappedClient(client);
+          EphemeralKey key = start(tapped.client(), "starting");
+          world.await(key.update(Bytes.of("ready")));
+          for (EtcdException failure : failures) {
+            tapped.failNext("commit", failure);
+          }
+          var update = key.update(Bytes.of("large"));
+          world.advance(MOMENT);
+          assertThatThrownBy(update::join).hasCause(failures[0]);
+
+          world.await(client.kv().delete("k"));
+          world.advance(MOMENT);
+          assertThat(read(world, client)).hasValue("ready");
         });
   }
 

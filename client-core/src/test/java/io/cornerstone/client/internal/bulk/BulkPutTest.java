@@ -60,6 +60,17 @@ class BulkPutTest {
     assertThat(result).isCompletedWithValue(new PutAllResult(Header.NONE, 130));
   }
 
+  /** The history checks send their batches through any implementation of a client. */
+  @Test
+  void halvesABatchThatAnotherClientRefusesInTheWordsOfGrpc() {
+    CompletableFuture<PutAllResult> result = start(entries(4, 1));
+    String words = "grpc: received message larger than max (90 vs. 50)";
+    last().completeExceptionally(new EtcdException(StatusCode.RESOURCE_EXHAUSTED, null, words));
+    confirmAll();
+    assertThat(sizes).containsExactly(4, 2, 2);
+    assertThat(result).isCompletedWithValue(new PutAllResult(Header.NONE, 4));
+  }
+
   @Test
   void stopsAtAnyOtherRefusal() {
     CompletableFuture<PutAllResult> result = start(entries(300, 1));
