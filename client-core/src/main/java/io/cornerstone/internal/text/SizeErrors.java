@@ -40,11 +40,14 @@ public final class SizeErrors {
 
   private SizeErrors() {}
 
-  /** Whether the request was refused for its own size. */
+  /**
+   * Whether a write was refused for its own size. Its exception may come from a wrapper of the
+   * client, so the type decides: a response that is too large makes a write indeterminate.
+   */
   public static boolean isRequestTooLarge(EtcdException failure) {
     boolean exceedsLimitOfEtcd = failure.error().orElse(null) == EtcdError.REQUEST_TOO_LARGE;
     boolean exceedsLimitOfGrpc =
-        failure.code() == StatusCode.RESOURCE_EXHAUSTED && textOf(failure).contains(OF_REQUEST);
+        failure.code() == StatusCode.RESOURCE_EXHAUSTED && namesLimit(textOf(failure));
     return (exceedsLimitOfEtcd || exceedsLimitOfGrpc)
         && !(failure instanceof IndeterminateException);
   }

@@ -129,9 +129,10 @@ class SizeFailureTest {
     assertThat(failure.isResponseTooLarge()).as(failure.text()).isEqualTo(!isOfRequest);
     assertThat(failure.toException(true, 0, "Txn"))
         .isExactlyInstanceOf(isOfRequest ? EtcdException.class : IndeterminateException.class);
+    assertThat(SizeErrors.isRequestTooLarge(failure.toException(true, 0, "Txn")))
+        .isEqualTo(isOfRequest);
     for (boolean isWrite : List.of(true, false)) {
       EtcdException thrown = failure.toException(isWrite, 0, "Txn");
-      assertThat(SizeErrors.isRequestTooLarge(thrown)).isEqualTo(isOfRequest);
       assertThat(SizeErrors.isResponseTooLarge(thrown)).isEqualTo(!isOfRequest);
       assertThat(thrown.isTransient()).isFalse();
       assertThat(thrown.error()).isEmpty();

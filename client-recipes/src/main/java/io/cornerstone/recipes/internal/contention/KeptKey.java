@@ -298,7 +298,7 @@ public final class KeptKey implements AutoCloseable {
             if (state == State.SENDING && !notes.isEmpty() && Failures.isDenied(failure)) {
               note = Optional.empty();
               create();
-            } else if (state == State.SENDING && Failures.isTooLarge(failure)) {
+            } else if (state == State.SENDING && Failures.mayBeTooLarge(failure)) {
               value.refusedAsTooLarge(covered, failure);
               if (stopped.isDone() || (value.pending() == 0 && value.wanted().equals(sent))) {
                 failed(failure, 0);

@@ -71,9 +71,19 @@ public final class Failures {
     return has(failure, StatusCode.PERMISSION_DENIED);
   }
 
-  /** Whether the request was refused for its own size, so that a smaller one may be sent. */
+  /** Whether a write was refused for its own size, so that a smaller one may be sent. */
   public static boolean isTooLarge(Throwable failure) {
     return unwrap(failure) instanceof EtcdException e && SizeErrors.isRequestTooLarge(e);
+  }
+
+  /**
+   * As {@link #isTooLarge}, but also if etcd's size error may concern the response, as behind a
+   * proxy with a namespace. That is a reason to give a write up, and none to send it again.
+   */
+  public static boolean mayBeTooLarge(Throwable failure) {
+    return isTooLarge(failure)
+        || (unwrap(failure) instanceof EtcdException e
+            && SizeErrors.isReceiveLimitOfGo(e.code(), String.valueOf(e.getMessage())));
   }
 
   /** Whether no member has answered the call. */
