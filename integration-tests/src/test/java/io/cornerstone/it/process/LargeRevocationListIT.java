@@ -19,6 +19,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -97,8 +98,12 @@ class LargeRevocationListIT {
     byte[] algorithm = Der.sequence(Der.oid("1.2.840.10045.4.3.2"));
     byte[] issuer = authority.certificate().getSubjectX500Principal().getEncoded();
     byte[] body = Der.sequence(Der.integer(1), algorithm, issuer, time, Der.sequence(entries));
-    Path fresh =
-        Files.write(files.resolve("new"), Der.sequence(body, algorithm, Der.bits(new byte[64])));
+    byte[] list = Der.sequence(body, algorithm, Der.bits(new byte[64]));
+    // PEM needs more heap than DER.
+    String text =
+        "-----BEGIN X509 CRL-----\n%s\n-----END X509 CRL-----\n"
+            .formatted(Base64.getMimeEncoder().encodeToString(list));
+    Path fresh = Files.writeString(files.resolve("new"), text);
     Files.move(fresh, files.resolve("list"), StandardCopyOption.ATOMIC_MOVE);
   }
 
