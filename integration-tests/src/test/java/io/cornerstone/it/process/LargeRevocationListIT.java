@@ -75,9 +75,10 @@ class LargeRevocationListIT {
       flags.add(port + "trusted-ca-file=" + trusted);
     }
     flags.add("--client-crl-file=" + files.resolve("list"));
+    String heap = "-Xmx128m -Xms80m -Xmn48m -XX:SurvivorRatio=3"; // The launcher's generations.
     List<String> command =
         new ArrayList<>(
-            List.of("/usr/bin/env", "_JAVA_OPTIONS=-Xmx128m -XX:+ExitOnOutOfMemoryError"));
+            List.of("/usr/bin/env", "_JAVA_OPTIONS=" + heap + " -XX:+ExitOnOutOfMemoryError"));
     command.addAll(Target.checkoutJar().command());
     return ServerProcess.start(
         new ServerBinary("small heap", command).withTls(), flags.toArray(String[]::new));
