@@ -291,15 +291,28 @@ public final class PemFile {
    */
   public static List<X509CRL> revocationLists(Path file)
       throws IOException, GeneralSecurityException {
-    final PemBlocks blocks = PemBlocks.read(file);
     final List<X509CRL> found = new ArrayList<>();
+    for (EncodedList list : encodedLists(file)) {
+      found.add(revocationList(list.bytes(), list.failure()));
+    }
+    return found;
+  }
+
+  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+  private record EncodedList(byte[] bytes, String failure) {}
+
+  /** Ends before a list is parsed, so that the heap need not hold the copies of the text too. */
+  private static List<EncodedList> encodedLists(Path file)
+      throws IOException, GeneralSecurityException {
+    final PemBlocks blocks = PemBlocks.read(file);
+    final List<EncodedList> found = new ArrayList<>();
     for (Block block : blocks.all()) {
       if (block.type().equals("X509 CRL")) {
-        found.add(revocationList(block.content(), "malformed revocation list in " + file));
+        found.add(new EncodedList(block.content(), "malformed revocation list in " + file));
       }
     }
     if (found.isEmpty()) {
-      found.add(revocationList(blocks.bytes(), "no revocation list in " + file + blocks.hint()));
+      found.add(new EncodedList(blocks.bytes(), "no revocation list in " + file + blocks.hint()));
     } else if (blocks.hasIncompleteBlock() || blocks.endsInBoundary()) {
       throw new GeneralSecurityException(incomplete(file));
     }
