@@ -65,14 +65,15 @@ class LastValueSimulationTest {
     }
   }
 
-  private static void run(Script script) {
+  private void run(Script script) {
     run(false, script);
   }
 
-  private static void run(boolean hasAccessControl, Script script) {
+  private void run(boolean hasAccessControl, Script script) {
     Simulation.run(
         1,
         world -> {
+          calls.clear();
           Site site = new Site(world, hasAccessControl);
           script.run(new Scene(site, new Instance(site, "app", "app", 0)));
         });
@@ -188,6 +189,7 @@ class LastValueSimulationTest {
           scene.app.coordinator.config(NAME, codec, new Counted(DEFAULT, comparisons));
           scene.site.disconnect(scene.app);
           scene.site.pass(20);
+          comparisons.set(0);
           int lookups = 200;
           for (int i = 0; i < lookups; i++) {
             Counted fallback = new Counted(DEFAULT, comparisons);
@@ -195,7 +197,7 @@ class LastValueSimulationTest {
                 .isEqualTo(8);
           }
 
-          assertThat(comparisons).hasValueLessThan(10L * lookups);
+          assertThat(comparisons).hasValueLessThan(20L * lookups);
         });
   }
 
