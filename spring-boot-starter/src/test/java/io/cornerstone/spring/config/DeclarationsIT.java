@@ -167,11 +167,14 @@ public class DeclarationsIT {
   }
 
   static class MethodWithScope {
+    /** Boot's annotation processor refuses two methods with the same prefix and type. */
+    public static class Other extends Settable {}
+
     @Bean
     @ConfigurationProperties("pay")
     @RefreshScope
-    Settable fees() {
-      return new Settable();
+    Other fees() {
+      return new Other();
     }
   }
 
