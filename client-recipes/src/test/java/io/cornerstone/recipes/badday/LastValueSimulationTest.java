@@ -312,6 +312,67 @@ class LastValueSimulationTest {
   }
 
   @Test
+  void aWakingObjectBringsNoDeletedValueBackToALaterLookup() {
+    run(
+        scene -> {
+          scene.crowd();
+          scene.put("8");
+          CoordinatedConfig<Long> older = scene.lookUp();
+          CoordinatedConfig<Long> newer = scene.lookUp();
+          scene.delete(NAME);
+          assertThat(scene.get(newer)).isEqualTo(DEFAULT);
+          scene.site.pass(IDLE_SECONDS);
+          scene.site.disconnect(scene.app);
+          scene.get(older);
+
+          assertThat(scene.lookUp().get()).isEqualTo(DEFAULT);
+        });
+  }
+
+  @Test
+  void theListenersOfAnObjectThatWakesSecondInAnOutageAgreeWithItsValue() {
+    run(
+        scene -> {
+          scene.crowd();
+          scene.put("7");
+          CoordinatedConfig<Long> older = scene.lookUp();
+          CoordinatedConfig<Long> newer = scene.lookUp();
+          scene.put("8");
+          scene.site.pass(IDLE_SECONDS);
+          scene.site.disconnect(scene.app);
+          scene.get(older);
+          List<Long> followed = new ArrayList<>();
+          newer.follow(followed::add);
+          newer.onChange(calls::add);
+          scene.site.pass(1);
+          assertThat(scene.get(newer)).isEqualTo(8);
+          scene.put("7");
+          scene.heal();
+
+          assertThat(List.of(followed, calls)).isEqualTo(List.of(List.of(8L, 7L), List.of(7L)));
+        });
+  }
+
+  @Test
+  void anObjectThatWakesAfterAnOutageWaitsForItsReadDespiteALookupInTheOutage() {
+    run(
+        scene -> {
+          scene.crowd();
+          scene.put("8");
+          CoordinatedConfig<Long> idle = scene.lookUp();
+          scene.site.pass(IDLE_SECONDS);
+          scene.site.disconnect(scene.app);
+          scene.site.pass(20);
+          scene.lookUp().onChange(calls::add);
+          scene.put("9");
+          scene.site.pass(60);
+          scene.site.world.heal();
+
+          assertThat(scene.get(idle)).isEqualTo(9);
+        });
+  }
+
+  @Test
   void aKeyThatWasDeletedMeanwhileGivesAnIdleObjectTheDefault() {
     run(
         scene -> {
