@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In an outage, or if the stored value is invalid, a new lookup has the last value of the
  * coordinator's copy with the same key, codec object and default. If that copy was closed as idle,
- * the lookup has the default. An idle object has its own last value, unless another object has
- * opened the copy again, which it then shares.
+ * or was itself opened in an outage, the lookup has the default. An idle object has its own last
+ * value, unless another object has opened the copy again, which it then shares.
  *
  * @param <T> the type of the configuration
  */

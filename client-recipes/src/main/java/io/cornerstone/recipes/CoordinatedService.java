@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * for at most a second.
  *
  * <p>In an outage, a new lookup has the last known instances if the coordinator still follows the
- * service with the same codec object. Otherwise it has none.
+ * service with the same codec object. Otherwise, or if each earlier lookup was in an outage too, it
+ * has none.
  *
  * @param <T> the type of the description of an instance
  */

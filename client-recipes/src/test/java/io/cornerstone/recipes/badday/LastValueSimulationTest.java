@@ -221,20 +221,6 @@ class LastValueSimulationTest {
   }
 
   @Test
-  void aCopyThatWasOpenedInAnOutageIsAFallbackToo() {
-    run(
-        scene -> {
-          scene.put("8");
-          scene.site.disconnect(scene.app);
-          assertThat(scene.lookUp().get()).isEqualTo(DEFAULT);
-          scene.heal();
-          scene.put("bad");
-
-          assertThat(scene.lookUp().get()).isEqualTo(8);
-        });
-  }
-
-  @Test
   void anIdleObjectKeepsItsValueAndPassesItOn() {
     run(
         scene -> {
@@ -275,9 +261,12 @@ class LastValueSimulationTest {
           scene.site.pass(IDLE_SECONDS);
           scene.put("bad");
           List<Long> followed = new ArrayList<>();
-          idle.follow(followed::add);
-          idle.onChange(calls::add);
-          scene.site.pass(1);
+          scene.site.world.await(
+              scene.app.onThread(
+                  () -> {
+                    idle.follow(followed::add);
+                    idle.onChange(calls::add);
+                  }));
           long expected = next.equals("deleted") ? DEFAULT : Long.parseLong(next);
           if (next.equals("deleted")) {
             scene.delete(NAME);

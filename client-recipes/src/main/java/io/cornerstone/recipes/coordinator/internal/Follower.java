@@ -27,22 +27,12 @@ public final class Follower<V, T> {
   private volatile LiveCopy<V, T> awaited; // It replaces the known copy when its keys are read.
 
   private Follower(
-      Context context,
-      String subject,
-      Object key,
-      LiveCopy.Source<V, T> source,
-      LiveCopy<V, T> first) {
+      Context context, Object key, LiveCopy.Source<V, T> source, LiveCopy<V, T> first) {
     this.context = context;
     this.source = source;
     this.known = first;
     this.awaited = first;
-    this.handle =
-        context
-            .states()
-            .handle(
-                key,
-                () -> LiveCopy.open(context.client(), subject, source, known),
-                Follower::close);
+    this.handle = context.states().handle(key, () -> known.reopen(), Follower::close);
   }
 
   /**
@@ -56,11 +46,10 @@ public final class Follower<V, T> {
       Context context, String kind, String name, Object key, LiveCopy.Source<V, T> source)
       throws InterruptedException {
     context.lifecycle().requireOpen();
-    String subject = kind + " " + name;
     LiveCopy<V, T> earlier = context.states().<LiveCopy<V, T>>shared(key).orElse(null);
-    LiveCopy<V, T> first = LiveCopy.open(context.client(), subject, source, earlier);
+    LiveCopy<V, T> first = LiveCopy.open(context.client(), kind + " " + name, source, earlier);
     context.waits().settleRead(first.answered(), first);
-    Follower<V, T> follower = new Follower<>(context, subject, key, source, first);
+    Follower<V, T> follower = new Follower<>(context, key, source, first);
     follower.handle.adopt(first, first.read().isDone(), WEIGHT + name.length());
     return follower;
   }

@@ -19,8 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A service or a configuration in memory, with its listeners. When the cluster refuses the
- * asynchronous recipe, this object keeps the last value and opens the recipe again. Until it has
- * read its keys, it shows the last value of an earlier copy, if it has one.
+ * asynchronous recipe, this object keeps the last value and opens the recipe again.
  *
  * @param <V> the asynchronous recipe
  * @param <T> its value
@@ -34,6 +33,7 @@ public final class LiveCopy<V, T> implements Registration {
   private final Client client;
   private final String subject;
   private final Source<V, T> source;
+  private final @Nullable T standIn;
   private final SerialExecutor steps;
   private final Refusals refusals;
   private final Deadline patience;
@@ -51,7 +51,7 @@ public final class LiveCopy<V, T> implements Registration {
   /** The operations of one kind of recipe. None of them blocks. */
   public interface Source<V, T> {
     /**
-     * @param last is meant to stand in for a stored value that is invalid
+     * @param last stands in if the first value that the recipe reads is invalid
      */
     V open(@Nullable T last);
 
@@ -72,26 +72,45 @@ public final class LiveCopy<V, T> implements Registration {
     void close(V recipe);
   }
 
-  private LiveCopy(
-      Client client, String subject, Source<V, T> source, @Nullable LiveCopy<V, T> earlier) {
+  private LiveCopy(Client client, String subject, Source<V, T> source, @Nullable T standIn) {
     this.client = client;
     this.subject = subject;
     this.source = source;
+    this.standIn = standIn;
     this.steps = new SerialExecutor(Environment.of(client));
     this.refusals = new Refusals(client, subject);
     this.patience = Deadline.after(PATIENCE, client);
     this.changes = newListeners();
     this.readings = newListeners();
-    this.value = earlier == null ? null : earlier.value;
-    this.recipe = source.open(value);
-    this.shown = earlier == null || value == null ? recipe : earlier.shown;
+    this.recipe = source.open(standIn);
+    this.shown = recipe;
   }
 
+  /**
+   * @param earlier the open copy of an earlier lookup, whose value this one shows at first
+   */
   static <V, T> LiveCopy<V, T> open(
       Client client, String subject, Source<V, T> source, @Nullable LiveCopy<V, T> earlier) {
-    LiveCopy<V, T> copy = new LiveCopy<>(client, subject, source, earlier);
-    copy.new Opening(copy.recipe).start();
-    return copy;
+    T last = earlier == null ? null : earlier.value;
+    LiveCopy<V, T> copy = new LiveCopy<>(client, subject, source, last);
+    if (earlier != null && last != null) {
+      copy.value = last;
+      copy.shown = earlier.shown;
+    }
+    return copy.started();
+  }
+
+  /**
+   * Opens the successor of a closed copy. Other objects may share it and know a later value, so it
+   * uses the last value of this copy only in place of an invalid one.
+   */
+  LiveCopy<V, T> reopen() {
+    return new LiveCopy<>(client, subject, source, value).started();
+  }
+
+  private LiveCopy<V, T> started() {
+    new Opening(recipe).start();
+    return this;
   }
 
   private ChangeListeners<T> newListeners() {
@@ -228,7 +247,7 @@ public final class LiveCopy<V, T> implements Registration {
       steps.deliver(() -> answered.completeExceptionally(refusal));
       if (!isClosed && !Failures.isClientClosed(refusal)) {
         attempt.put(
-            refusals.retry(refusal.getMessage(), () -> new Opening(source.open(value)).start()));
+            refusals.retry(refusal.getMessage(), () -> new Opening(source.open(standIn)).start()));
       }
     }
   }

@@ -198,7 +198,7 @@ public final class SharedStates {
       synchronized (lock) {
         last = entry;
         open.add(entry);
-        Entry<?> replaced = replaces || !byKey.containsKey(key) ? byKey.put(key, entry) : null;
+        Entry<?> replaced = replaces ? byKey.put(key, entry) : null;
         if (replaced != null) {
           replaced.weigh(0); // If it is in use, it stays until it is idle.
         }
