@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A program that uses the deprecated forms of docs/operations/upgrading.md works against a server.
+ * A program with the deprecated forms of docs/operations/upgrading-older.md works against a server.
  */
 @SuppressWarnings("deprecation")
 @WithCluster(isolation = Isolation.CLUSTER)
