@@ -76,10 +76,10 @@ class FailOverTest {
   void theOtherInstanceTakesOver(TestCluster cluster) throws Exception {
     Scheduler first = new Scheduler();
     Scheduler second = new Scheduler();
-    try (Coordinator anna = instance(cluster);
-        Coordinator bert = instance(cluster)) {
-      anna.lead("leaders/scheduler", first).awaitLeadership(WAIT);
-      bert.lead("leaders/scheduler", second);
+    try (Coordinator leader = instance(cluster);
+        Coordinator successor = instance(cluster)) {
+      leader.lead("leaders/scheduler", first).awaitLeadership(WAIT);
+      successor.lead("leaders/scheduler", second);
       cluster.awaitCandidates("leaders/scheduler", 2);
 
       cluster.faults().expire("leaders/scheduler");
