@@ -233,7 +233,8 @@ public final class CoordinatedQueue<T> {
    *
    * <p>An item whose handler throws is tried again after the {@linkplain QueueOptions#withBackoff
    * back-off}, and later items wait. They go on when it has become a dead letter. An item whose
-   * handler is interrupted returns to its place.
+   * handler is interrupted, also by your own code, returns to its place, and the attempts of that
+   * call no longer count. The call goes on after {@link Coordinator#prepareToClose}.
    *
    * @throws IllegalStateException if the calling thread does not work under a hold, or the queue
    *     has a visibility timeout
