@@ -33,7 +33,7 @@ public final class TimerComparison {
         --timers N          that are set for the next day (100000)
         --earlier-runs N    whose deleted keys the store of etcd-old has (200000)
         --threads N         that run the handler (10, the default of db-scheduler)
-        --prefetch N        timers that a tuned contestant takes beyond its threads (100)
+        --prefetch N        timers that a tuned contestant takes beyond its threads (300)
         --at-once N         timers that are due at the same time (10000)\
       """;
 
@@ -103,7 +103,7 @@ public final class TimerComparison {
     this.timers = arguments.count("--timers", 100_000);
     this.atOnce = arguments.count("--at-once", 10_000);
     this.threads = arguments.count("--threads", 10);
-    this.prefetch = arguments.count("--prefetch", 100);
+    this.prefetch = arguments.count("--prefetch", 300);
     this.earlierRuns = arguments.count("--earlier-runs", 200_000);
     for (Scheduler one : schedulers) {
       if (one.isOurs()) {
