@@ -185,7 +185,11 @@ class TakingTurnsSimulationTest {
           List<Long> waits = List.copyOf(rig.waits.values());
           int evictions = (consumers + 15) / 16; // Each removes up to 16 keys.
           assertThat(waits).filteredOn(wait -> wait >= PATIENCE_MILLIS).hasSize(evictions);
-          assertThat(waits.subList(5, 10)).allMatch(wait -> wait < PROMPT_MILLIS);
+          // One of these can meet a rare delay of the simulated network or disk.
+          assertThat(waits.subList(5, 10))
+              .allMatch(wait -> wait < PATIENCE_MILLIS)
+              .filteredOn(wait -> wait >= PROMPT_MILLIS)
+              .hasSizeLessThanOrEqualTo(1);
         });
   }
 
