@@ -12,7 +12,7 @@ import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.Follower;
 import io.cornerstone.recipes.coordinator.internal.LiveCopy;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
-import io.cornerstone.recipes.internal.plumbing.WithEarlierValue;
+import io.cornerstone.recipes.internal.plumbing.WithEarlierCopy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * <p>In an outage, or if the stored value is invalid, a new lookup has the last value of the
  * coordinator's copy with the same key, codec object and default. If that copy was closed as idle,
  * or was itself opened in an outage, the lookup has the default. An idle object has its own last
- * value, unless another object has opened the copy again, which it then shares.
+ * value, unless another object has opened the copy again, which it then shares. If the key was
+ * deleted since that last value, an invalid one gives the default.
  *
  * @param <T> the type of the configuration
  */
@@ -88,8 +89,8 @@ public final class CoordinatedConfig<T> implements Supplier<T> {
   private record Source<T>(Client client, String key, Codec<T> codec, T defaultValue)
       implements LiveCopy.Source<LiveConfig<T>, T> {
     @Override
-    public LiveConfig<T> open(@Nullable T last) {
-      Codec<T> own = last == null ? codec : new WithEarlierValue<>(codec, last);
+    public LiveConfig<T> open(@Nullable LiveConfig<T> earlier) {
+      Codec<T> own = earlier == null ? codec : new WithEarlierCopy<>(codec, earlier);
       return LiveConfig.openWithDefault(client, key, own, defaultValue);
     }
 

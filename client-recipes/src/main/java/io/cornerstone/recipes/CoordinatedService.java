@@ -122,7 +122,7 @@ public final class CoordinatedService<T> {
   private record Source<T>(Service<T> service, SessionKeeper sessions)
       implements LiveCopy.Source<ServiceView<T>, List<T>> {
     @Override
-    public ServiceView<T> open(@Nullable List<T> last) {
+    public ServiceView<T> open(@Nullable ServiceView<T> earlier) {
       return service.discover(sessions);
     }
 

@@ -19,7 +19,7 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
 import io.cornerstone.recipes.internal.plumbing.Slot;
-import io.cornerstone.recipes.internal.plumbing.WithEarlierValue;
+import io.cornerstone.recipes.internal.plumbing.WithEarlierCopy;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,6 +69,10 @@ public final class LiveConfig<T> implements AutoCloseable {
   private final Slot follower = new Slot();
   private volatile @Nullable T value; // Null before the first valid value.
   private @Nullable KeyValue version; // The last one that was received.
+  private volatile @Nullable Valid<T> lastValid; // At first that of an earlier copy.
+
+  /** A key that is deleted and put again has another create revision. */
+  private record Valid<T>(T value, long createRevision) {}
 
   private LiveConfig(
       Client client,
@@ -77,7 +81,14 @@ public final class LiveConfig<T> implements AutoCloseable {
       @Nullable Path lastGood,
       @Nullable T defaultValue) {
     this.key = Bytes.of(Arguments.requireName(name));
-    this.codec = requireNonNull(codec, "codec");
+    if (codec instanceof WithEarlierCopy<T> with) {
+      @SuppressWarnings("unchecked")
+      LiveConfig<T> earlier = (LiveConfig<T>) with.earlier();
+      this.lastValid = earlier.lastValid;
+      this.codec = with.codec(); // Without the wrapper, or each copy would keep all earlier ones.
+    } else {
+      this.codec = requireNonNull(codec, "codec");
+    }
     this.listeners =
         new ChangeListeners<>(
             requireNonNull(client, "client").callbackExecutor(), LOG, "the configuration " + name);
@@ -195,17 +206,26 @@ public final class LiveConfig<T> implements AutoCloseable {
       decoded = decode(kv.value());
     } catch (Throwable e) {
       LOG.warn("the new configuration is invalid; the previous one stays in use: key={}", key, e);
-      if (value == null && codec instanceof WithEarlierValue<T> earlier) {
-        use(earlier.value());
-      } else if (value == null) {
-        useDefault();
+      if (value == null) {
+        startWithInvalid(kv);
       }
       return;
     }
     if (lastGood != null) {
       save(lastGood, kv.value());
     }
+    lastValid = new Valid<>(decoded, kv.createRevision());
     use(decoded);
+  }
+
+  /** The value of an earlier copy stands in, unless the key was deleted since. */
+  private void startWithInvalid(KeyValue kv) {
+    Valid<T> earlier = lastValid;
+    if (earlier != null && earlier.createRevision() == kv.createRevision()) {
+      use(earlier.value());
+    } else {
+      useDefault();
+    }
   }
 
   private T decode(Bytes encoded) {
@@ -213,6 +233,7 @@ public final class LiveConfig<T> implements AutoCloseable {
   }
 
   private void useDefault() {
+    lastValid = null;
     if (defaultValue != null) {
       use(defaultValue);
     }

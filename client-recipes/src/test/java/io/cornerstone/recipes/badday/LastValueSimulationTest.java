@@ -376,6 +376,40 @@ class LastValueSimulationTest {
   }
 
   @Test
+  void anInvalidValueAfterADeletionGivesAnIdleObjectTheDefault() {
+    run(
+        scene -> {
+          scene.crowd();
+          scene.put("8");
+          CoordinatedConfig<Long> idle = scene.lookUp();
+          scene.site.pass(IDLE_SECONDS);
+          scene.delete(NAME);
+          scene.put("bad");
+
+          assertThat(scene.get(idle)).isEqualTo(DEFAULT);
+          assertThat(scene.lookUp().get()).isEqualTo(DEFAULT);
+        });
+  }
+
+  @Test
+  void anInvalidValueAfterADeletionThatTheFirstObjectHasNotSeenGivesASecondOneTheDefault() {
+    run(
+        scene -> {
+          scene.put("8");
+          scene.lookUp();
+          scene.site.disconnect(scene.app);
+          scene.delete(NAME);
+          scene.put("bad");
+          CoordinatedConfig<Long> second = scene.lookUp();
+          second.follow(calls::add);
+          scene.heal();
+
+          assertThat(second.get()).isEqualTo(DEFAULT);
+          assertThat(calls).containsExactly(8L, DEFAULT);
+        });
+  }
+
+  @Test
   void anotherCodecOrDefaultGetsNoEarlierValue() {
     run(
         scene -> {

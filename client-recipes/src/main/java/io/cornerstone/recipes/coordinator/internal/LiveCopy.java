@@ -33,7 +33,6 @@ public final class LiveCopy<V, T> implements Registration {
   private final Client client;
   private final String subject;
   private final Source<V, T> source;
-  private final @Nullable T standIn;
   private final SerialExecutor steps;
   private final Refusals refusals;
   private final Deadline patience;
@@ -51,9 +50,9 @@ public final class LiveCopy<V, T> implements Registration {
   /** The operations of one kind of recipe. None of them blocks. */
   public interface Source<V, T> {
     /**
-     * @param last stands in if the first value that the recipe reads is invalid
+     * @param earlier has the value that stands in if the first one that is read is invalid
      */
-    V open(@Nullable T last);
+    V open(@Nullable V earlier);
 
     /** Completes when the recipe has read its keys; fails if the cluster refuses that. */
     CompletableFuture<?> ready(V recipe);
@@ -72,17 +71,16 @@ public final class LiveCopy<V, T> implements Registration {
     void close(V recipe);
   }
 
-  private LiveCopy(Client client, String subject, Source<V, T> source, @Nullable T standIn) {
+  private LiveCopy(Client client, String subject, Source<V, T> source, @Nullable V earlier) {
     this.client = client;
     this.subject = subject;
     this.source = source;
-    this.standIn = standIn;
     this.steps = new SerialExecutor(Environment.of(client));
     this.refusals = new Refusals(client, subject);
     this.patience = Deadline.after(PATIENCE, client);
     this.changes = newListeners();
     this.readings = newListeners();
-    this.recipe = source.open(standIn);
+    this.recipe = source.open(earlier);
     this.shown = recipe;
   }
 
@@ -92,10 +90,11 @@ public final class LiveCopy<V, T> implements Registration {
   static <V, T> LiveCopy<V, T> open(
       Client client, String subject, Source<V, T> source, @Nullable LiveCopy<V, T> earlier) {
     T last = earlier == null ? null : earlier.value;
-    LiveCopy<V, T> copy = new LiveCopy<>(client, subject, source, last);
-    if (earlier != null && last != null) {
+    V shown = earlier == null ? null : earlier.shown;
+    LiveCopy<V, T> copy = new LiveCopy<>(client, subject, source, shown);
+    if (shown != null && last != null) {
       copy.value = last;
-      copy.shown = earlier.shown;
+      copy.shown = shown;
     }
     return copy.started();
   }
@@ -105,7 +104,7 @@ public final class LiveCopy<V, T> implements Registration {
    * uses the last value of this copy only in place of an invalid one.
    */
   LiveCopy<V, T> reopen() {
-    return new LiveCopy<>(client, subject, source, value).started();
+    return new LiveCopy<>(client, subject, source, shown).started();
   }
 
   private LiveCopy<V, T> started() {
@@ -247,7 +246,7 @@ public final class LiveCopy<V, T> implements Registration {
       steps.deliver(() -> answered.completeExceptionally(refusal));
       if (!isClosed && !Failures.isClientClosed(refusal)) {
         attempt.put(
-            refusals.retry(refusal.getMessage(), () -> new Opening(source.open(standIn)).start()));
+            refusals.retry(refusal.getMessage(), () -> new Opening(source.open(opened)).start()));
       }
     }
   }

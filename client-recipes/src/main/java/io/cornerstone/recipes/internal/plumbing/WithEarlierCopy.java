@@ -4,10 +4,12 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 
 /**
- * Tells a new {@code LiveConfig} the last value of an earlier one, which it uses in place of the
- * default if the first value that it reads is invalid. The public API has no such parameter.
+ * Lets a new {@code LiveConfig} take over the last valid value of an earlier one. The public API
+ * has no such parameter.
+ *
+ * @param earlier a {@code LiveConfig<T>}, which this package cannot name
  */
-public record WithEarlierValue<T>(Codec<T> codec, T value) implements Codec<T> {
+public record WithEarlierCopy<T>(Codec<T> codec, Object earlier) implements Codec<T> {
   @Override
   public Bytes encode(T decoded) {
     return codec.encode(decoded);
