@@ -26,6 +26,8 @@ import io.cornerstone.protocol.RangeStreamResponse;
 import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.SnapshotRequest;
 import io.cornerstone.protocol.SnapshotResponse;
+import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.TxnResponse;
 import io.cornerstone.protocol.WatchGrpc;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -70,6 +72,8 @@ public final class FakeEtcd implements AutoCloseable {
   public volatile BiConsumer<PutRequest, StreamObserver<PutResponse>> onPut = FakeEtcd::answer;
   public volatile BiConsumer<RangeRequest, StreamObserver<RangeResponse>> onGet = FakeEtcd::answer;
   public volatile BiConsumer<DeleteRangeRequest, StreamObserver<DeleteRangeResponse>> onDelete =
+      (request, answer) -> answer.onError(Status.UNIMPLEMENTED.asException());
+  public volatile BiConsumer<TxnRequest, StreamObserver<TxnResponse>> onTxn =
       (request, answer) -> answer.onError(Status.UNIMPLEMENTED.asException());
   public volatile BiConsumer<RangeRequest, StreamObserver<RangeStreamResponse>> onStream =
       (request, responses) -> responses.onError(Status.UNIMPLEMENTED.asRuntimeException());
@@ -225,6 +229,11 @@ public final class FakeEtcd implements AutoCloseable {
     public void deleteRange(
         DeleteRangeRequest request, StreamObserver<DeleteRangeResponse> responses) {
       onDelete.accept(request, responses);
+    }
+
+    @Override
+    public void txn(TxnRequest request, StreamObserver<TxnResponse> responses) {
+      onTxn.accept(request, responses);
     }
 
     @Override

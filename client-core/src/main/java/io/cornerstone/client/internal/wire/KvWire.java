@@ -34,7 +34,7 @@ public final class KvWire {
         .setRevision(options.revision())
         .setLimit(options.limit())
         .setSortTarget(target(options.sortTarget()))
-        .setSortOrder(order(options.sortOrder()))
+        .setSortOrder(order(options))
         .setMinModRevision(options.minModRevision())
         .setMaxModRevision(options.maxModRevision())
         .setMinCreateRevision(options.minCreateRevision())
@@ -130,10 +130,15 @@ public final class KvWire {
     };
   }
 
-  private static RangeRequest.SortOrder order(GetOptions.SortOrder order) {
-    return switch (order) {
+  /**
+   * Keys ascend without an order too. etcd's proxy would drop that order, and a member's size error
+   * would then name another size than that of our request.
+   */
+  private static RangeRequest.SortOrder order(GetOptions options) {
+    boolean isByKey = options.sortTarget() == GetOptions.SortTarget.KEY;
+    return switch (options.sortOrder()) {
       case NONE -> RangeRequest.SortOrder.NONE;
-      case ASCENDING -> RangeRequest.SortOrder.ASCEND;
+      case ASCENDING -> isByKey ? RangeRequest.SortOrder.NONE : RangeRequest.SortOrder.ASCEND;
       case DESCENDING -> RangeRequest.SortOrder.DESCEND;
     };
   }
