@@ -1,5 +1,6 @@
 package io.cornerstone.server.tls;
 
+import io.cornerstone.internal.input.CipherSuites;
 import io.cornerstone.internal.input.Reloaded;
 import io.cornerstone.internal.input.Source;
 import io.cornerstone.internal.input.TlsManagers;
@@ -65,6 +66,9 @@ final class Contexts {
    */
   private static final ApplicationProtocolConfig ACCEPTED_PROTOCOLS =
       offering(ApplicationProtocolNames.HTTP_1_1, ApplicationProtocolNames.HTTP_2);
+
+  private static final CipherSuiteFilter ACCEPTED_BY_DEFAULT =
+      (named, defaults, supported) -> CipherSuites.withForwardSecrecy(defaults);
 
   private Contexts() {}
 
@@ -136,7 +140,7 @@ final class Contexts {
         context,
         /* isClient= */ false,
         suites(settings),
-        suiteFilter(settings),
+        suiteFilter(settings, ACCEPTED_BY_DEFAULT),
         ACCEPTED_PROTOCOLS,
         callers == null ? ClientAuth.NONE : ClientAuth.REQUIRE,
         settings.protocols().toArray(String[]::new),
@@ -150,6 +154,7 @@ final class Contexts {
             .sslProvider(SslProvider.OPENSSL)
             .sessionTimeout(ACCEPTED_SESSION_SECONDS),
         settings,
+        ACCEPTED_BY_DEFAULT,
         ACCEPTED_PROTOCOLS);
   }
 
@@ -181,15 +186,22 @@ final class Contexts {
           } else {
             builder.trustManager(InsecureTrustManagerFactory.INSTANCE);
           }
-          return build(builder, settings, offering(ApplicationProtocolNames.HTTP_2));
+          return build(
+              builder,
+              settings,
+              IdentityCipherSuiteFilter.INSTANCE,
+              offering(ApplicationProtocolNames.HTTP_2));
         });
   }
 
   private static SslContext build(
-      SslContextBuilder builder, TlsSettings settings, ApplicationProtocolConfig protocols)
+      SslContextBuilder builder,
+      TlsSettings settings,
+      CipherSuiteFilter byDefault,
+      ApplicationProtocolConfig protocols)
       throws SSLException {
     return builder
-        .ciphers(suites(settings), suiteFilter(settings))
+        .ciphers(suites(settings), suiteFilter(settings, byDefault))
         .protocols(settings.protocols())
         .applicationProtocolConfig(protocols)
         .build();
@@ -205,10 +217,8 @@ final class Contexts {
     return suites;
   }
 
-  private static CipherSuiteFilter suiteFilter(TlsSettings settings) {
-    return settings.cipherSuites().isEmpty()
-        ? IdentityCipherSuiteFilter.INSTANCE
-        : SupportedCipherSuiteFilter.INSTANCE;
+  private static CipherSuiteFilter suiteFilter(TlsSettings settings, CipherSuiteFilter byDefault) {
+    return settings.cipherSuites().isEmpty() ? byDefault : SupportedCipherSuiteFilter.INSTANCE;
   }
 
   private static ApplicationProtocolConfig offering(String... protocols) {

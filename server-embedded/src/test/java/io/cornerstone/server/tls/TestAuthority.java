@@ -55,13 +55,13 @@ public final class TestAuthority {
   }
 
   /**
-   * @param keyType {@code Ed25519}, or the name of a curve
+   * @param keyType {@code Ed25519}, {@code RSA}, or the name of a curve
    */
   public PrivateKeyEntry issueWithKey(String keyType, String name, String... hosts)
       throws GeneralSecurityException {
-    final boolean isEdwards = keyType.equals("Ed25519");
-    final KeyPairGenerator generator = KeyPairGenerator.getInstance(isEdwards ? keyType : "EC");
-    if (!isEdwards) {
+    final boolean isCurve = keyType.startsWith("secp");
+    final KeyPairGenerator generator = KeyPairGenerator.getInstance(isCurve ? "EC" : keyType);
+    if (isCurve) {
       generator.initialize(new ECGenParameterSpec(keyType));
     }
     return authority.issue(terms(name, Duration.ofDays(1), hosts), generator.generateKeyPair());

@@ -2,7 +2,9 @@ package io.cornerstone.cli.console.web;
 
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.cornerstone.internal.input.CipherSuites;
 import java.io.IOException;
 import java.net.URI;
 import java.time.InstantSource;
@@ -16,6 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLParameters;
 
 /**
  * A running console, on the JDK's HTTP server. Each request blocks one thread of a bounded pool;
@@ -87,7 +90,16 @@ public final class ConsoleServer implements AutoCloseable {
       return HttpServer.create(settings.address(), 0);
     }
     HttpsServer server = HttpsServer.create(settings.address(), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(settings.tls().get()));
+    server.setHttpsConfigurator(
+        new HttpsConfigurator(settings.tls().get()) {
+          @Override
+          public void configure(HttpsParameters connection) {
+            SSLParameters accepted = getSSLContext().getDefaultSSLParameters();
+            accepted.setCipherSuites(
+                CipherSuites.withForwardSecrecy(List.of(accepted.getCipherSuites())));
+            connection.setSSLParameters(accepted);
+          }
+        });
     return server;
   }
 
