@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 @SuppressWarnings("InlineMeSuggester")
 public final class EmbeddedServer implements AutoCloseable {
   static {
-    ServerAccess.register(EmbeddedServer::new);
+    ServerAccess.register(EmbeddedServer::new, new ConfigInternals());
   }
 
   private final ServerConfig config;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * How the instances of a self-forming cluster find each other; the same for all of them, except for
@@ -104,7 +105,15 @@ public final class JoinConfig {
 
   /** Returns the second secret that is accepted. Default empty. */
   public Optional<String> acceptedSecret() {
-    return values.acceptedSecret;
+    return values.acceptedSecret.filter(secret -> !Placeholders.isPlaceholder(secret));
+  }
+
+  List<String> secretWarnings() {
+    return Stream.of(
+            values.secret.flatMap(secret -> Placeholders.warning("shared", secret)),
+            values.acceptedSecret.flatMap(secret -> Placeholders.warning("accepted", secret)))
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** Returns the folder for periodic snapshot files; empty means none. Default empty. */
@@ -177,9 +186,11 @@ public final class JoinConfig {
    * Without it, addresses other than loopback need peer certificates.
    *
    * @param secret at least 16 characters; white space around it is ignored
+   * @throws IllegalArgumentException if the secret is too short, or is the placeholder of a
+   *     variable that is not set, such as <code>${NAME}</code> or {@code $(NAME)}
    */
   public JoinConfig withSecret(String secret) {
-    var unused = SecretCertificates.checked(Check.notNull("secret", secret));
+    var unused = SecretCertificates.checked(Placeholders.refuse(Check.notNull("secret", secret)));
     return with(copy -> copy.secret = Optional.of(secret));
   }
 
@@ -188,12 +199,15 @@ public final class JoinConfig {
    * change the secret: accept the new one; exchange the two; drop the old one. The instance still
    * presents that of {@link #withSecret}, without which it does not start.
    *
-   * @param secret at least 16 characters; empty for none
+   * @param secret at least 16 characters; empty for none. The placeholder of a variable that is not
+   *     set also counts as none, and the start warns of it
    */
   public JoinConfig withAcceptedSecret(String secret) {
     final Optional<String> accepted =
         Optional.of(Check.notNull("secret", secret)).filter(text -> !text.isBlank());
-    accepted.ifPresent(SecretCertificates::checked);
+    accepted
+        .filter(text -> !Placeholders.isPlaceholder(text))
+        .ifPresent(SecretCertificates::checked);
     return with(copy -> copy.acceptedSecret = accepted);
   }
 

@@ -50,6 +50,11 @@ public final class TlsConfig {
     List<String> protocols = PROTOCOLS;
     List<String> cipherSuites = List.of();
 
+    // These only decide the warnings at the start.
+    Optional<String> secretWarning = Optional.empty();
+    boolean hasEmptyCaList;
+    boolean areRulesReported;
+
     Draft copy() {
       try {
         return (Draft) clone();
@@ -145,7 +150,10 @@ public final class TlsConfig {
     return settings.protocols;
   }
 
-  /** Returns the cipher suites for TLS 1.2; empty means those of the JVM or of OpenSSL. */
+  /**
+   * Returns the cipher suites for TLS 1.2; empty means those of the JVM or of OpenSSL, of which the
+   * server accepts only the ECDHE suites. Default empty.
+   */
   public List<String> cipherSuites() {
     return settings.cipherSuites;
   }
@@ -173,12 +181,16 @@ public final class TlsConfig {
    * start on {@code http} URLs, except those for metrics.
    *
    * @param secret at least 16 characters; white space around it is ignored
-   * @throws IllegalArgumentException if the secret is too short
+   * @throws IllegalArgumentException if the secret is too short, or is the placeholder of a
+   *     variable that is not set, such as <code>${NAME}</code> or {@code $(NAME)}
    */
   public TlsConfig withSharedSecret(String secret) {
     final KeyStore.PrivateKeyEntry entry =
-        SecretCertificates.derive(Check.notNull("secret", secret));
-    return withCertificate(entry)
+        SecretCertificates.derive(Placeholders.refuse(Check.notNull("secret", secret)));
+    final Draft changed = settings.copy();
+    changed.secretWarning = Placeholders.warning("shared", secret);
+    return new TlsConfig(changed)
+        .withCertificate(entry)
         .withTrustedCas(SecretCertificates.trusted(entry))
         .withServerName(SecretCertificates.SERVER_NAME)
         .withAddressCheck(false);
@@ -207,14 +219,19 @@ public final class TlsConfig {
     final Draft changed = settings.copy();
     changed.trustedCaFile = Check.notNull("trustedCaFile", file);
     changed.trustedCas = List.of();
+    changed.hasEmptyCaList = false;
     return new TlsConfig(changed);
   }
 
-  /** Like {@link #withTrustedCa(Path)}, with certificates in memory. */
+  /**
+   * Like {@link #withTrustedCa(Path)}, with certificates in memory. An empty list means no CA, and
+   * the start warns of it.
+   */
   public TlsConfig withTrustedCas(List<X509Certificate> certificates) {
     final Draft changed = settings.copy();
     changed.trustedCaFile = null;
     changed.trustedCas = List.copyOf(Check.notNull("trustedCas", certificates));
+    changed.hasEmptyCaList = changed.trustedCas.isEmpty();
     return new TlsConfig(changed);
   }
 
@@ -300,6 +317,24 @@ public final class TlsConfig {
   public TlsConfig withCipherSuites(List<String> suites) {
     final Draft changed = settings.copy();
     changed.cipherSuites = List.copyOf(Check.notNull("cipherSuites", suites));
+    return new TlsConfig(changed);
+  }
+
+  Optional<String> secretWarning() {
+    return settings.secretWarning;
+  }
+
+  boolean hasEmptyCaList() {
+    return settings.hasEmptyCaList;
+  }
+
+  boolean areRulesReported() {
+    return settings.areRulesReported;
+  }
+
+  TlsConfig withRulesReported() {
+    final Draft changed = settings.copy();
+    changed.areRulesReported = true;
     return new TlsConfig(changed);
   }
 }

@@ -275,6 +275,8 @@ class ArchitectureTest {
         .doNotHaveSimpleName("ClusterInstance")
         .and()
         .doNotHaveSimpleName("SnapshotRestore")
+        .and()
+        .doNotHaveSimpleName("ConfigInternals")
         .should()
         .dependOnClassesThat(resideInAPackage(SERVER + "..").and(not(resideInAPackage(SERVER))))
         .check(CLASSES);

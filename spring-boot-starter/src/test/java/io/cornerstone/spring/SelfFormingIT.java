@@ -131,6 +131,7 @@ class SelfFormingIT {
     "cluster-name=a/b, embedded.cluster-name",
     "restore-snapshot=true, embedded.restore-snapshot",
     "secret=hush, embedded.secret",
+    "secret=${hush.variable.that.is.unset}, embedded.secret",
     "peer-url=a b, embedded.peer-url",
     "history-kept=0, embedded.history-kept"
   })

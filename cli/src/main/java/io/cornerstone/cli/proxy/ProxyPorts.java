@@ -6,6 +6,7 @@ import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.boot.LateServices;
+import io.cornerstone.server.boot.SecurityWarnings;
 import io.cornerstone.server.env.ClientMemory;
 import io.cornerstone.server.env.ClientMemory.Use;
 import io.cornerstone.server.env.Scheduler;
@@ -89,6 +90,7 @@ final class ProxyPorts {
               : port.plaintext(),
           services.definitions());
     }
+    SecurityWarnings.ofProxy(tls, wanted.get(0), wanted.subList(1, wanted.size())).log();
   }
 
   private void bind(URI url, ServerCredentials credentials, List<ServerServiceDefinition> services)

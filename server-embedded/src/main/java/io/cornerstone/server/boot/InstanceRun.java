@@ -126,6 +126,7 @@ public final class InstanceRun {
     }
     try {
       final InstanceRun run = new InstanceRun(join, new InstancePlan(join, config, resolver), disk);
+      SecurityWarnings.ofInstance(join, config, run.setup.config()).log();
       if (run.setup.plan().lookup().isFromDns() && join.clusterName().isEmpty()) {
         log.warn(
             "the cluster behind {} has no name, so a second cluster that forms in a network split"

@@ -147,6 +147,9 @@ public final class ServerRun {
       run.failed(e); // The caller gets no server that it could stop.
       throw e;
     }
+    if (seams.peerPort().isEmpty()) { // An instance warns once, not for each of its members.
+      SecurityWarnings.ofMember(config).log();
+    }
     return run;
   }
 

@@ -173,7 +173,7 @@ public final class TlsSetup {
                     .credentials(tls.serverName().orElse(null))));
   }
 
-  private static boolean isHttps(URI url) {
+  static boolean isHttps(URI url) {
     return "https".equals(url.getScheme());
   }
 
