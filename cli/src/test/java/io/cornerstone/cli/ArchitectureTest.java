@@ -29,7 +29,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyRepairToolsDiscoveryAndV2UseTheServersInternals() {
+  void onlyRepairToolsDiscoveryV2AndWarningsUseTheServersInternals() {
     noClasses()
         .that()
         .resideInAPackage(CLI + "..")
@@ -37,7 +37,8 @@ class ArchitectureTest {
         .resideOutsideOfPackages(CLI + ".v2", CLI + ".proxy..")
         .and()
         .haveNameNotMatching(
-            ".*\\.(UtlCommand|RecoverCommand|SnapshotCommand|StatusView|HashView|Bootstrap)")
+            ".*\\.(UtlCommand|RecoverCommand|SnapshotCommand|StatusView|HashView|Bootstrap"
+                + "|TlsWarnings)")
         .should()
         .dependOnClassesThat(
             resideInAPackage("io.cornerstone.server..")

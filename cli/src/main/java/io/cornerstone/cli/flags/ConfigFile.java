@@ -14,14 +14,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
  * Reads a configuration file in YAML or JSON, with one key per flag and sections for related flags.
  * As in etcd, keys are case-insensitive, the last of repeated keys counts, a key without a value is
- * ignored, and an unknown key is ignored with a warning.
+ * ignored, and an unknown key is ignored with a warning. A key of a section for security outranks
+ * the same key at the top level, which etcd ignores.
  */
 public final class ConfigFile {
   /** Far more than a complete configuration needs. */
@@ -32,11 +35,15 @@ public final class ConfigFile {
       Set.of("raft-read-timeout", "raft-write-timeout", "version", "help", "config-file");
 
   private final FlagTable table;
-  private final Map<String, FlagValues.Given> given = new LinkedHashMap<>();
+  private final FlagTable sectionTable;
+  private final Map<String, FlagValues.Given> given = new LinkedHashMap<>(); // The last of each.
+  private final Map<String, FlagValues.Given> atTop = new LinkedHashMap<>();
+  private final Map<String, FlagValues.Given> inSections = new LinkedHashMap<>();
   private final List<String> warnings = new ArrayList<>();
 
   private ConfigFile(FlagTable table) {
     this.table = table;
+    this.sectionTable = FlagTable.of(table, ConfigSections.WITHOUT_FLAG);
   }
 
   /**
@@ -72,7 +79,8 @@ public final class ConfigFile {
     } catch (IllegalArgumentException e) {
       throw new BadUsageException(title + ": " + e.getMessage());
     }
-    return FlagValues.settle(table, file.given, file.warnings, true);
+    table.all().stream().filter(ConfigSections::isForSecurity).forEach(file::preferSection);
+    return FlagValues.settle(file.sectionTable, file.given, file.warnings, true);
   }
 
   private void readTop(MappingNode document) {
@@ -88,7 +96,7 @@ public final class ConfigFile {
         throw new BadUsageException(
             "%s cannot be set in a configuration file".formatted(source(key, entry)));
       } else {
-        readFlag(key, key, entry);
+        readFlag(key, table.find(ConfigSections.flagOf(key)), entry, atTop);
       }
     }
   }
@@ -106,24 +114,60 @@ public final class ConfigFile {
       if (!inner.isEmpty()) {
         readSection(key, inner, entry.getValueNode());
       } else {
-        readFlag(key, section.getOrDefault(key(entry), ""), entry);
+        readFlag(key, sectionTable.find(section.getOrDefault(key(entry), "")), entry, inSections);
       }
     }
   }
 
-  private void readFlag(String key, String name, NodeTuple entry) {
-    Flag<?> flag = table.find(ConfigSections.flagOf(name));
+  private void readFlag(
+      String key, @Nullable Flag<?> flag, NodeTuple entry, Map<String, FlagValues.Given> level) {
     String source = source(key, entry);
     if (flag == null || flag.state().kind() == FlagState.Kind.FORGOTTEN) {
       warnings.add(source + " is unknown: ignored");
       return;
     }
     String text = ConfigText.flagText(flag.type().form(), entry.getValueNode(), source);
-    if (text.isEmpty() && flag.type().parser() != FlagType.TEXT.parser()) {
+    if (text.isEmpty() && !isText(flag) && !isAllowListWithEntry(flag, entry.getValueNode())) {
       return; // An empty value, such as an empty list of URLs, counts as not given.
     }
     flag.parse(text, source);
-    given.put(flag.name(), new FlagValues.Given(text, source));
+    FlagValues.Given value = new FlagValues.Given(text, source);
+    given.put(flag.name(), value);
+    level.put(flag.name(), value);
+  }
+
+  private static boolean isText(Flag<?> flag) {
+    return flag.type().parser() == FlagType.TEXT.parser();
+  }
+
+  /** The list {@code [""]} has the same text as {@code []}, but only the latter means no list. */
+  private static boolean isAllowListWithEntry(Flag<?> flag, Node value) {
+    return ConfigSections.isForSecurity(flag)
+        && value instanceof SequenceNode list
+        && !list.getValue().isEmpty();
+  }
+
+  /** Decides between a key of a section for security and the top-level key of the same flag. */
+  private void preferSection(Flag<?> flag) {
+    FlagValues.Given top = atTop.get(flag.name());
+    FlagValues.Given inSection = inSections.get(flag.name());
+    if (top == null || inSection == null) {
+      return;
+    }
+    Object topValue = flag.parse(top.text(), top.source());
+    boolean isSectionEmpty = isText(flag) && inSection.text().isEmpty();
+    // Files rely on such a later key, and ignoring it would let callers in.
+    boolean laterDemandsCertificate =
+        flag.name().endsWith("client-cert-auth")
+            && topValue.equals(true)
+            && top.equals(given.get(flag.name()));
+    FlagValues.Given chosen = isSectionEmpty || laterDemandsCertificate ? top : inSection;
+    given.put(flag.name(), chosen);
+    if (!topValue.equals(flag.parse(inSection.text(), inSection.source()))) {
+      warnings.add(
+          "%s is ignored, since %s differs: remove one of them"
+              .formatted((chosen.equals(top) ? inSection : top).source(), chosen.source()));
+    }
   }
 
   private static String key(NodeTuple entry) {

@@ -1,13 +1,25 @@
 package io.cornerstone.cli.flags;
 
 import java.util.Map;
+import java.util.Set;
 
 /** The sections of a configuration file; maps each key in a section to its flag. */
-final class ConfigSections {
+public final class ConfigSections {
   private static final String CLIENT = "client-transport-security";
   private static final String PEER = "peer-transport-security";
   private static final String DISCOVERY = "discovery-config";
   private static final String DISCOVERY_CLIENT = DISCOVERY + ".client";
+
+  /** The keys that have no flag, no variable and no key at the top level, as in etcd. */
+  static final FlagTable WITHOUT_FLAG = new FlagTable();
+
+  public static final Flag<Set<String>> CLIENT_ALLOWED_CN =
+      WITHOUT_FLAG.add(
+          CLIENT + ".allowed-cn",
+          Flag.Group.SECURITY,
+          FlagType.LINES,
+          "",
+          "Common names, one of which a client certificate must have.");
 
   private static final Map<String, Map<String, String>> SECTIONS =
       Map.of(
@@ -20,6 +32,7 @@ final class ConfigSections {
               "client-cert-auth", "client-cert-auth",
               "trusted-ca-file", "trusted-ca-file",
               "auto-tls", "auto-tls",
+              "allowed-cn", CLIENT_ALLOWED_CN.name(),
               "allowed-hostname", "client-cert-allowed-hostname"),
           PEER,
           Map.of(
@@ -63,6 +76,11 @@ final class ConfigSections {
   /** Returns the flags of a section by key; empty if {@code path} is not a section. */
   static Map<String, String> flags(String path) {
     return SECTIONS.getOrDefault(path, Map.of());
+  }
+
+  /** Returns whether one of the two sections for security sets this flag. */
+  static boolean isForSecurity(Flag<?> flag) {
+    return flags(CLIENT).containsValue(flag.name()) || flags(PEER).containsValue(flag.name());
   }
 
   static String flagOf(String key) {

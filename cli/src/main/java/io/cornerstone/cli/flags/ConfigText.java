@@ -62,7 +62,8 @@ final class ConfigText {
               .map(nanos -> nanos + "ns")
               .orElseGet(() -> written(value, source, "a duration"));
       case SWITCH -> onOff(value).orElseGet(() -> written(value, source, "true or false"));
-      case LIST -> list(value, source);
+      case LIST -> list(value, source, ",");
+      case LINES -> list(value, source, "\n");
     };
   }
 
@@ -108,15 +109,15 @@ final class ConfigText {
         : Optional.empty();
   }
 
-  private static String list(Node value, String source) {
+  private static String list(Node value, String source, String separator) {
     if (!(value instanceof SequenceNode sequence)) {
-      return written(value, source, "a list");
+      return written(value, source, "a list").replace(",", separator);
     }
     List<String> texts = new ArrayList<>();
     for (Node element : sequence.getValue()) {
       texts.add(text(element, source));
     }
-    return String.join(",", texts);
+    return String.join(separator, texts);
   }
 
   private static boolean isSwitch(String text) {

@@ -47,13 +47,17 @@ public record FlagType<T>(Parser<T> parser, Form form) {
   /** As {@link #WORDS}, but a list in a configuration file. */
   public static final FlagType<Set<String>> LIST = new FlagType<>(FlagType::parseWords, Form.LIST);
 
+  /** As {@link #LIST}, but with one entry in each line, so that an entry may have commas. */
+  static final FlagType<Set<String>> LINES = new FlagType<>(text -> split(text, "\n"), Form.LINES);
+
   /** How a configuration file represents a value. */
   public enum Form {
     TEXT,
     NUMBER,
     SWITCH,
     NANOSECONDS,
-    LIST
+    LIST,
+    LINES
   }
 
   /** Parses a value, or throws {@link BadValueException}. */
@@ -189,8 +193,12 @@ public record FlagType<T>(Parser<T> parser, Form form) {
   }
 
   private static Set<String> parseWords(String text) {
+    return split(text, ",");
+  }
+
+  private static Set<String> split(String text, String separator) {
     Set<String> words = new LinkedHashSet<>();
-    for (String word : text.split(",", -1)) {
+    for (String word : text.split(separator, -1)) {
       if (!word.isBlank()) {
         words.add(word.strip());
       }

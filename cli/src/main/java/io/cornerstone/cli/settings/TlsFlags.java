@@ -1,5 +1,6 @@
 package io.cornerstone.cli.settings;
 
+import io.cornerstone.cli.flags.ConfigSections;
 import io.cornerstone.cli.flags.Flag;
 import io.cornerstone.cli.flags.FlagGroup;
 import io.cornerstone.cli.flags.FlagTable;
@@ -21,6 +22,7 @@ public final class TlsFlags {
       Flag<String> trustedCa,
       Flag<String> revocationList,
       Flag<Set<String>> allowedHosts,
+      Flag<Set<String>> allowedNames,
       Flag<Boolean> isSelfSigned) {}
 
   public static final Side CLIENTS =
@@ -42,6 +44,7 @@ public final class TlsFlags {
           words(
               "client-cert-allowed-hostname",
               "Host names, for one of which a client certificate must be valid."),
+          ConfigSections.CLIENT_ALLOWED_CN,
           flag("auto-tls", "Generate a server certificate for clients, unless cert-file is set."));
 
   static final Side PEERS =
@@ -62,14 +65,12 @@ public final class TlsFlags {
           words(
               "peer-cert-allowed-hostname",
               "Host names, for one of which the certificate of another member must be valid."),
+          words(
+              "peer-cert-allowed-cn",
+              "Common names, one of which the certificate of another member must have."),
           flag(
               "peer-auto-tls",
               "Generate a certificate for other members, unless peer-cert-file is set."));
-
-  static final Flag<Set<String>> PEER_CERT_ALLOWED_CN =
-      words(
-          "peer-cert-allowed-cn",
-          "Common names, one of which the certificate of another member must have.");
 
   static final Flag<Boolean> PEER_SKIP_CLIENT_SAN_VERIFICATION =
       flag(
@@ -85,7 +86,9 @@ public final class TlsFlags {
           "Validity of generated certificates, in years.");
 
   public static final Flag<Set<String>> CIPHER_SUITES =
-      words("cipher-suites", "Cipher suites for TLS 1.2; default: those of the implementation.");
+      words(
+          "cipher-suites",
+          "Cipher suites for TLS 1.2; by default, only ECDHE suites are accepted.");
 
   public static final Flag<String> TLS_MIN_VERSION =
       IN_SECURITY.works(

@@ -13,7 +13,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Converts the flags for TLS, and checks etcd's rules for them. */
 public final class TlsSettings {
@@ -85,8 +84,15 @@ public final class TlsSettings {
                 + " url");
       }
     }
+    final boolean choosesHttps = choosesHttpsForClients(values);
     final TlsConfig config = settings.config(TlsFlags.CLIENTS, url.isPresent() || hasMetrics);
-    return choosesHttpsForClients(values) ? settings.withRules(TlsFlags.CLIENTS, config) : config;
+    if (url.isPresent() || choosesHttps) {
+      AllowLists.refuseBoth(values, TlsFlags.CLIENTS);
+    }
+    if (url.isPresent() || choosesHttps || hasMetrics) {
+      AllowLists.refuseEmpty(values, TlsFlags.CLIENTS);
+    }
+    return choosesHttps ? settings.withRules(TlsFlags.CLIENTS, config) : config;
   }
 
   /** An instance without client URLs chooses one, which has https if there is a certificate. */
@@ -95,6 +101,13 @@ public final class TlsSettings {
         && !values.isGiven(MemberFlags.LISTEN_CLIENT_URLS)
         && !values.get(TlsFlags.CLIENTS.certificate()).isEmpty()
         && !values.get(TlsFlags.CLIENTS.key()).isEmpty();
+  }
+
+  /** An instance without peer URLs chooses one, which has https if there is a certificate. */
+  static boolean choosesHttpsForPeers(FlagValues values) {
+    return JoinSettings.isOn(values)
+        && !values.isGiven(MemberFlags.LISTEN_PEER_URLS)
+        && !values.get(TlsFlags.PEERS.certificate()).isEmpty();
   }
 
   /** Like {@link #clients}, for a proxy. It uses TLS if it has a certificate. */
@@ -117,19 +130,14 @@ public final class TlsSettings {
           "cannot listen on TLS for %s: KeyFile and CertFile are not presented"
               .formatted(url.get().getAuthority()));
     }
-    final Set<String> names = values.get(TlsFlags.PEER_CERT_ALLOWED_CN);
-    final Set<String> hosts = values.get(TlsFlags.PEERS.allowedHosts());
-    if (!names.isEmpty() && !hosts.isEmpty()) {
-      throw new BadUsageException(
-          "AllowedCNs and AllowedHostnames are mutually exclusive (cns=[%s], hostnames=[%s])"
-              .formatted(quoted(names), quoted(hosts)));
+    AllowLists.refuseBoth(values, TlsFlags.PEERS);
+    if (url.isPresent() || choosesHttpsForPeers(values)) {
+      AllowLists.refuseEmpty(values, TlsFlags.PEERS);
     }
     // A member without an https URL of its own still verifies the members that it calls.
-    final TlsConfig config =
-        settings
-            .withRules(TlsFlags.PEERS, settings.config(TlsFlags.PEERS, url.isPresent()))
-            .withAddressCheck(!values.get(TlsFlags.PEER_SKIP_CLIENT_SAN_VERIFICATION));
-    return names.isEmpty() ? config : config.withAllowedNames(names);
+    return settings
+        .withRules(TlsFlags.PEERS, settings.config(TlsFlags.PEERS, url.isPresent()))
+        .withAddressCheck(!values.get(TlsFlags.PEER_SKIP_CLIENT_SAN_VERIFICATION));
   }
 
   /** Returns an https URL, unless a shared secret replaces the certificates. */
@@ -137,10 +145,6 @@ public final class TlsSettings {
     return JoinSettings.hasSecret(values)
         ? Optional.empty()
         : urls.stream().filter(url -> "https".equals(url.getScheme())).findFirst();
-  }
-
-  private static String quoted(Set<String> words) {
-    return words.stream().map(word -> '"' + word + '"').collect(Collectors.joining(" "));
   }
 
   private boolean hasNoCertificate(TlsFlags.Side side) {
@@ -194,9 +198,8 @@ public final class TlsSettings {
 
   private TlsConfig withRules(TlsFlags.Side side, TlsConfig config) {
     TlsConfig result =
-        config
-            .withRequiredCertificate(values.get(side.requiresCertificate()))
-            .withAllowedHosts(values.get(side.allowedHosts()));
+        AllowLists.apply(values, side, config)
+            .withRequiredCertificate(values.get(side.requiresCertificate()));
     final String trustedCa = values.get(side.trustedCa());
     if (!trustedCa.isEmpty()) {
       result = result.withTrustedCa(FileNames.path(trustedCa));

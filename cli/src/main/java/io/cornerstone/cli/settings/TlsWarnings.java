@@ -2,12 +2,18 @@ package io.cornerstone.cli.settings;
 
 import io.cornerstone.cli.flags.Flag;
 import io.cornerstone.cli.flags.FlagValues;
+import io.cornerstone.server.TlsConfig;
+import io.cornerstone.server.boot.CallerRules;
+import io.cornerstone.server.boot.ServerAccess;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds flags that should restrict the callers of a port, but cannot with the other settings. */
 public final class TlsWarnings {
+  private static final String SECRET = "the shared secret replaces certificates";
+
   private final FlagValues values;
 
   private TlsWarnings(FlagValues values) {
@@ -17,71 +23,78 @@ public final class TlsWarnings {
   /** Returns one warning for each such flag of a member or an instance. */
   public static List<String> ofMember(FlagValues values) {
     final TlsWarnings warnings = new TlsWarnings(values);
-    return Stream.concat(warnings.clients(), warnings.peers()).toList();
+    return Stream.of(warnings.clients(), warnings.twoLists(), warnings.peers())
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** Returns one warning for each such flag of a gRPC proxy. */
   public static List<String> ofProxy(FlagValues values) {
-    return new TlsWarnings(values).ifUnverified(TlsFlags.CLIENTS).toList();
+    return new TlsWarnings(values).despiteTls(TlsFlags.CLIENTS, List.of());
   }
 
-  private Stream<String> clients() {
+  /** Keeps the server or the proxy from repeating these warnings. */
+  public static TlsConfig reported(TlsConfig tls) {
+    return ServerAccess.config().withRulesReported(tls);
+  }
+
+  private List<String> clients() {
     if (JoinSettings.hasSecret(values)) {
-      return warnings(rules(TlsFlags.CLIENTS), "the shared secret replaces certificates");
+      return rules(TlsFlags.CLIENTS).allWithoutEffect(SECRET);
     }
-    final boolean isEncrypted =
-        hasHttps(MemberFlags.LISTEN_CLIENT_URLS)
-            || hasHttps(MemberFlags.LISTEN_CLIENT_HTTP_URLS)
-            || hasHttps(MonitoringFlags.LISTEN_METRICS_URLS)
-            || TlsSettings.choosesHttpsForClients(values);
-    return isEncrypted
-        ? ifUnverified(TlsFlags.CLIENTS)
-        : warnings(rules(TlsFlags.CLIENTS), "--listen-client-urls has no https URL");
+    final boolean choosesHttps = TlsSettings.choosesHttpsForClients(values);
+    final List<URI> urls =
+        new ArrayList<>(choosesHttps ? List.of() : values.get(MemberFlags.LISTEN_CLIENT_URLS));
+    urls.addAll(values.get(MemberFlags.LISTEN_CLIENT_HTTP_URLS));
+    return choosesHttps
+            || hasHttps(urls)
+            || hasHttps(values.get(MonitoringFlags.LISTEN_METRICS_URLS))
+        ? despiteTls(TlsFlags.CLIENTS, urls)
+        : rules(TlsFlags.CLIENTS).allWithoutEffect("--listen-client-urls has no https URL");
   }
 
-  private Stream<String> peers() {
-    if (JoinSettings.hasSecret(values)) {
-      return Stream.empty(); // The secret provides both https and a CA.
+  /** Where the client port has an {@code https} URL, two lists stop the start instead. */
+  private List<String> twoLists() {
+    final TlsFlags.Side side = TlsFlags.CLIENTS;
+    final String reason = values.source(side.allowedHosts()) + " is set too; remove one of them";
+    return AllowLists.hasBoth(values, side)
+        ? List.of(CallerRules.warning(values.source(side.allowedNames()), reason))
+        : List.of();
+  }
+
+  private List<String> peers() {
+    if (JoinSettings.hasSecret(values)) { // It provides both https and a CA.
+      return new CallerRules(set(TlsFlags.PEERS.trustedCa()), List.of()).allWithoutEffect(SECRET);
     }
-    final boolean choosesUrl =
-        JoinSettings.isOn(values) && !values.isGiven(MemberFlags.LISTEN_PEER_URLS);
-    final boolean isEncrypted =
-        choosesUrl ? isSet(TlsFlags.PEERS.certificate()) : hasHttps(MemberFlags.LISTEN_PEER_URLS);
-    return isEncrypted
-        ? ifUnverified(TlsFlags.PEERS)
-        : warnings(rules(TlsFlags.PEERS), "--listen-peer-urls has no https URL");
+    final boolean choosesHttps = TlsSettings.choosesHttpsForPeers(values);
+    final List<URI> urls = choosesHttps ? List.of() : values.get(MemberFlags.LISTEN_PEER_URLS);
+    return choosesHttps || hasHttps(urls)
+        ? despiteTls(TlsFlags.PEERS, urls)
+        : rules(TlsFlags.PEERS).allWithoutEffect("--listen-peer-urls has no https URL");
   }
 
-  private Stream<String> ifUnverified(TlsFlags.Side side) {
-    return isSet(side.trustedCa()) || isSet(side.requiresCertificate())
-        ? Stream.empty()
-        : warnings(rules(side), "they need no certificate without --" + side.trustedCa().name());
+  private List<String> despiteTls(TlsFlags.Side side, List<URI> urls) {
+    final boolean isSelfSigned = values.get(side.certificate()).isEmpty();
+    return rules(side).withoutEffectDespiteTls(urls, isSelfSigned, "--" + side.trustedCa().name());
   }
 
-  private static Stream<Flag<?>> rules(TlsFlags.Side side) {
-    final Stream<Flag<?>> common =
-        Stream.of(
-            side.trustedCa(),
-            side.requiresCertificate(),
-            side.revocationList(),
-            side.allowedHosts());
-    return side.equals(TlsFlags.PEERS)
-        ? Stream.concat(common, Stream.of(TlsFlags.PEER_CERT_ALLOWED_CN))
-        : common;
+  private CallerRules rules(TlsFlags.Side side) {
+    return new CallerRules(
+        set(side.trustedCa(), side.requiresCertificate()),
+        AllowLists.hasBoth(values, side)
+            ? set(side.revocationList(), side.allowedHosts())
+            : set(side.revocationList(), side.allowedHosts(), side.allowedNames()));
   }
 
-  /** Says "on callers", since the peer flags still apply to the members that this one calls. */
-  private Stream<String> warnings(Stream<Flag<?>> flags, String reason) {
-    return flags
-        .filter(this::isSet)
-        .map(flag -> values.source(flag) + " has no effect on callers: " + reason);
+  /** Returns the sources of those of the flags that are set. */
+  private List<String> set(Flag<?>... flags) {
+    return Stream.of(flags)
+        .filter(flag -> JoinSettings.isSet(values, flag))
+        .map(values::source)
+        .toList();
   }
 
-  private boolean hasHttps(Flag<List<URI>> urls) {
-    return values.get(urls).stream().anyMatch(url -> "https".equals(url.getScheme()));
-  }
-
-  private boolean isSet(Flag<?> flag) {
-    return JoinSettings.isSet(values, flag);
+  private static boolean hasHttps(List<URI> urls) {
+    return urls.stream().anyMatch(url -> "https".equals(url.getScheme()));
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,12 +15,34 @@ class TlsWarningsIT {
   @ParameterizedTest
   @CsvSource({
     MainProcess.MEMBER + ", --trusted-ca-file, ready to serve client requests",
+    MainProcess.MEMBER + ", --peer-trusted-ca-file, ready to serve client requests",
+    MainProcess.INSTANCE + ", --peer-cert-allowed-cn, instance is ready",
+    MainProcess.PROXY + " --auto-tls, --client-crl-file, started gRPC proxy",
     MainProcess.PROXY + ", --client-crl-file, started gRPC proxy",
   })
   void aFlagWithoutEffectIsLoggedAndAllowsTheStart(
       String line, String flag, String ready, @TempDir Path directory) throws Exception {
     try (MainProcess service = new MainProcess(directory, line + " " + flag + "=a", Map.of())) {
-      assertThat(service.awaitOutput(ready)).contains(flag + " has no effect on callers");
+      assertThat(service.awaitOutput(ready))
+          .contains(flag + " has no effect on callers")
+          .containsOnlyOnce("has no effect");
+    }
+  }
+
+  @Test
+  void theVariableOfTheSecretMustNotBeAPlaceholder(@TempDir Path directory) throws Exception {
+    String text = "$(HIDDEN_SECRET_NAME)";
+    Map<String, String> own = Map.of("ETCD_JOIN_SECRET", text);
+    try (MainProcess service = new MainProcess(directory, MainProcess.INSTANCE, own)) {
+      assertThat(service.awaitOutput("variable that is not set")).doesNotContain("HIDDEN");
+      assertThat(service.awaitExit()).isEqualTo(1);
+    }
+    Map<String, String> accepted =
+        Map.of("ETCD_JOIN_SECRET", "0123456789abcdef", "ETCD_JOIN_ACCEPTED_SECRET", text);
+    try (MainProcess service = new MainProcess(directory, MainProcess.INSTANCE, accepted)) {
+      assertThat(service.awaitOutput("instance is ready"))
+          .containsOnlyOnce("variable that is not set")
+          .doesNotContain("HIDDEN");
     }
   }
 }

@@ -12,6 +12,7 @@ import io.cornerstone.cli.proxy.ProxyConfig;
 import io.cornerstone.cli.settings.LimitSettings;
 import io.cornerstone.cli.settings.TlsFlags;
 import io.cornerstone.cli.settings.TlsSettings;
+import io.cornerstone.cli.settings.TlsWarnings;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.internal.input.Endpoints;
@@ -230,7 +231,7 @@ public final class ProxyFlags {
     given.put(
         TlsFlags.CIPHER_SUITES.name(),
         new FlagValues.Given(values.get(SUITES), values.source(SUITES)));
-    return TlsSettings.proxyClients(new FlagValues(given, List.of(), false));
+    return TlsWarnings.reported(TlsSettings.proxyClients(new FlagValues(given, List.of(), false)));
   }
 
   private static TlsFiles memberTls(FlagValues values) {
