@@ -62,6 +62,11 @@ class ThreadsMutationTest extends PlantedBugs {
             "owner.isRunningTask || !PENDING.isEmpty()",
             "owner.isRunningTask"),
         ofTimerThread(
+            "it ends at the time of a cancelled timer",
+            "else if (endAtNanos - now <= 0)",
+            "else if (wakeAtNanos - now <= 0)"),
+        ofTimerThread("it never ends", "else if (endAtNanos - now <= 0)", "else if (false)"),
+        ofTimerThread(
             "it inherits from the first caller",
             "CleanThreads.createShared(\"cornerstone-timer\", this)",
             "new Thread(this)"));

@@ -8,12 +8,15 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.Logger;
@@ -76,21 +79,55 @@ class TimerThreadTest {
     assertThat(later.join()).isTrue();
   }
 
-  /** Other tests of this JVM may have timers, so this one loads the classes again. */
   @Test
   void threadInheritsNothingAndEndsWhenIdle() throws Exception {
+    assertThat(callAlone(Lifetime.class)).isEqualTo("value null, system loader true, kept true");
+  }
+
+  @Test
+  void cancelledTimersShareOneThreadThatEndsWhenIdle() throws Exception {
+    assertThat(callAlone(CancelledTimers.class)).isEqualTo("0 threads ended early, 0 are left");
+  }
+
+  /** Other tests of this JVM may have timers, so this loads the classes again. */
+  private static Object callAlone(Class<? extends Callable<String>> scenario) throws Exception {
     URL[] path =
         List.of(TimerThread.class, Registration.class, Lifetime.class, Logger.class).stream()
             .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
             .toArray(URL[]::new);
     try (URLClassLoader loader = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
-      Object lifetime = loader.loadClass(Lifetime.class.getName()).getConstructor().newInstance();
-      Callable<?> steps = (Callable<?>) lifetime;
+      Callable<?> steps =
+          (Callable<?>) loader.loadClass(scenario.getName()).getConstructor().newInstance();
       FutureTask<Object> seen = new FutureTask<>(steps::call);
       Thread application = new Thread(seen);
       application.setContextClassLoader(loader);
       application.start();
-      assertThat(seen.get()).isEqualTo("value null, system loader true, kept true");
+      return seen.get();
+    }
+  }
+
+  /** Cancels short timers, and lets the time of each pass, as a lock does at a low rate. */
+  public static final class CancelledTimers implements Callable<String> {
+    @Override
+    public String call() throws InterruptedException {
+      Set<Thread> threads = new HashSet<>();
+      int endedEarly = 0;
+      for (int i = 0; i < 20; i++) {
+        long beginNanos = System.nanoTime();
+        Thread thread = Lifetime.timerThread();
+        threads.add(thread);
+        TimerThread.schedule(Duration.ofMillis(5), () -> {}).close();
+        thread.join(20);
+        // If the machine has stalled for the idle time, the thread may end.
+        if (!thread.isAlive() && System.nanoTime() - beginNanos < TimeUnit.SECONDS.toNanos(1)) {
+          endedEarly++;
+        }
+      }
+      for (Thread thread : threads) {
+        thread.join(30_000);
+      }
+      long left = threads.stream().filter(Thread::isAlive).count();
+      return "%d threads ended early, %d are left".formatted(endedEarly, left);
     }
   }
 
