@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,19 @@ class BaselineTest {
     assertThatThrownBy(() -> baseline.check(Listing.parse(OLD)))
         .hasMessageContainingAll("ctl: removed", "server: lost --c", "server: now ignored: --b");
     assertThat(baseline.file()).hasContent(GROWN);
+  }
+
+  @Test
+  void refusesToRecordAnOverload() throws IOException {
+    String old = "A\n  method m()\n";
+    Listing current = Listing.parse(old + "  method m(int)\n");
+    current.addOverloads(
+        "A",
+        current.lines("A").stream().map(line -> new Listing.Overload(line, Set.of(line))).toList());
+    Baseline baseline = baseline(old, true);
+    assertThatThrownBy(() -> baseline.check(current))
+        .hasMessageEndingWith("A: new overload method m(int)");
+    assertThat(baseline.file()).hasContent(old);
   }
 
   @Test

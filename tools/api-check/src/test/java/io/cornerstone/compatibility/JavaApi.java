@@ -1,6 +1,7 @@
 package io.cornerstone.compatibility;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.groupingBy;
 import static javax.lang.model.element.Modifier.ABSTRACT;
 import static javax.lang.model.element.Modifier.FINAL;
 import static javax.lang.model.element.Modifier.PROTECTED;
@@ -13,8 +14,12 @@ import java.lang.annotation.Inherited;
 import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -89,6 +94,9 @@ final class JavaApi {
     private final List<ExecutableElement> constructors;
     private final boolean isExtensible;
 
+    /** The supertypes from libraries and the JDK, each with the line that stands for it. */
+    private final Map<TypeElement, String> foreignSupertypes = new HashMap<>();
+
     Section(TypeElement type, Listing listing) {
       this.type = type;
       this.listing = listing;
@@ -104,32 +112,67 @@ final class JavaApi {
     }
 
     void addAll() {
-      String kind = type.getKind().name().toLowerCase(Locale.ROOT);
-      add("is " + modifiers(type) + kind + signatures.typeParameters(type));
+      add(kindLine());
       addIf(isExtensible, Listing.EXTENSIBLE);
       addIf(!has(type, ABSTRACT) && !constructors.isEmpty(), "instantiable");
       addIf(elements.isFunctionalInterface(type) && isExtensible, "functional");
       addSupertypes(type.asType());
       addCases();
       addAnnotationRules();
-      constructors.forEach(one -> add("constructor " + modifiers(one) + signatures.of(one, type)));
+      constructors.forEach(one -> add(line(one)));
       List<? extends Element> members = elements.getAllMembers(type);
       ElementFilter.fieldsIn(members).forEach(this::addField);
       List<ExecutableElement> methods = ElementFilter.methodsIn(members);
-      methods.stream()
-          .filter(this::isListed)
-          .filter(
-              method ->
-                  methods.stream().noneMatch(other -> elements.overrides(other, method, type)))
-          .forEach(this::addMethod);
+      List<ExecutableElement> callable =
+          methods.stream()
+              .filter(method -> isListed(method) || isAccessible(method))
+              .filter(
+                  method ->
+                      methods.stream().noneMatch(other -> elements.overrides(other, method, type)))
+              .toList();
+      callable.stream().filter(this::isListed).forEach(this::addMethod);
+      Stream.concat(constructors.stream(), callable.stream())
+          .collect(groupingBy(member -> member.getSimpleName().toString()))
+          .values()
+          .stream()
+          .filter(group -> group.size() > 1)
+          .forEach(
+              group -> listing.addOverloads(name, group.stream().map(this::overload).toList()));
+    }
+
+    private String kindLine() {
+      String kind = type.getKind().name().toLowerCase(Locale.ROOT);
+      return "is " + modifiers(type) + kind + signatures.typeParameters(type);
+    }
+
+    private String line(ExecutableElement member) {
+      String kind = member.getKind() == ElementKind.CONSTRUCTOR ? "constructor " : "method ";
+      return kind + modifiers(member) + signatures.of(member, type);
+    }
+
+    /** A method of a foreign supertype, or an override of one, is as old as that supertype. */
+    private Listing.Overload overload(ExecutableElement member) {
+      Set<String> proofs = new HashSet<>(Set.of(line(member)));
+      foreignSupertypes.forEach(
+          (supertype, proof) -> {
+            if (ElementFilter.methodsIn(elements.getAllMembers(supertype)).stream()
+                .anyMatch(one -> one.equals(member) || elements.overrides(member, one, type))) {
+              proofs.add(proof);
+            }
+          });
+      return new Listing.Overload(line(member), proofs);
     }
 
     private void addSupertypes(TypeMirror subtype) {
       for (TypeMirror supertype : types.directSupertypes(subtype)) {
         Element element = types.asElement(supertype);
         boolean isImplied = element.toString().matches("java\\.lang\\.(Object|Record|Enum)");
+        String line = isImplied ? kindLine() : "extends " + signatures.of(supertype);
+        if (!element.toString().startsWith(OWN)) {
+          foreignSupertypes.put((TypeElement) element, line);
+        }
         if (!isImplied) {
-          addIf(isVisible(element), "extends " + signatures.of(supertype));
+          addIf(isVisible(element), line);
           addSupertypes(supertype);
         }
       }
@@ -194,7 +237,7 @@ final class JavaApi {
       } else if (isExtensible && has(method, FINAL)) {
         restriction = Listing.FINAL;
       }
-      listing.add(name, "method " + modifiers(method) + signatures.of(method, type), restriction);
+      listing.add(name, line(method), restriction);
     }
 
     /** Of the members that come from libraries and the JDK, only those to implement are ours. */
@@ -202,9 +245,13 @@ final class JavaApi {
       if (isExtensible && has(member, ABSTRACT) && !isOfObject(member)) {
         return true;
       }
-      return (has(member, PUBLIC) || (isExtensible && has(member, PROTECTED)))
+      return isAccessible(member)
           && String.valueOf(member.getEnclosingElement()).startsWith(OWN)
           && !isOfObject(member);
+    }
+
+    private boolean isAccessible(Element member) {
+      return has(member, PUBLIC) || (isExtensible && has(member, PROTECTED));
     }
 
     private boolean isOfObject(Element member) {

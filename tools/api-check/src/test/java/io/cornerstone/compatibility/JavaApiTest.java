@@ -34,7 +34,7 @@ class JavaApiTest {
             i ->
                 dynamicTest(
                     String.join(" | ", changes.get(i)),
-                    () -> check(changes.get(i), list(before, i).breaksIn(list(after, i)))));
+                    () -> check(changes.get(i), baseline(before, i).breaksIn(list(after, i)))));
   }
 
   private static void check(String[] change, List<String> breaks) {
@@ -77,9 +77,13 @@ class JavaApiTest {
   }
 
   /** Goes through the text, as a baseline does. */
+  private static Listing baseline(JavaApi api, int change) {
+    return Listing.parse(list(api, change).text());
+  }
+
   private static Listing list(JavaApi api, int change) {
     Listing listing = new Listing();
     api.typesOf(packageOf(change)).forEach(type -> api.list(type, listing));
-    return Listing.parse(listing.text());
+    return listing;
   }
 }
