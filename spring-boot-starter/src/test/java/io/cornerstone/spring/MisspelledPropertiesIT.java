@@ -83,17 +83,51 @@ class MisspelledPropertiesIT {
                 ownClient,
                 log,
                 "sesion-tll=5s",
-                "pasword=hush",
+                "embedded.secert=hush",
                 "embedded.jion=a:1",
                 "shedlok.prefix=jobs/",
                 "shedlock.prefx=jobs/"))
         .containsExactlyInAnyOrder(
             "sesion-tll; did you mean session-ttl?",
-            "pasword; did you mean password?",
+            "embedded.secert; did you mean embedded.secret?",
             "embedded.jion; did you mean embedded.join?",
             "shedlok; did you mean shedlock.*?",
             "shedlock.prefx; did you mean shedlock.prefix?");
     assertThat(log.getAll()).doesNotContain("hush");
+  }
+
+  @Test
+  void leavesNamesAloneThatMayConfigureTheApplicationsClient(CapturedOutput log) {
+    assertThat(
+            warnings(
+                ownClient,
+                log,
+                "endpoint=a:1",
+                "keys-prefix=shop/",
+                "usernames=anna",
+                "passwd=hush",
+                "pasword=hush",
+                "password-files=a",
+                "tokens[0]=a",
+                "token-files=a",
+                "call-timeouts=5s",
+                "connect-timeout-s=5",
+                "members-sync-interval=5s",
+                "await-clusters=5s",
+                "ssl.bundles=a",
+                "sssl.bundle=a",
+                "close-timeouts=5s"))
+        .containsExactly("close-timeouts; did you mean close-timeout?");
+  }
+
+  @Test
+  void refusesSuchANameBesideTheStartersClient() {
+    Contexts.withoutCluster()
+        .withPropertyValues("cornerstone.endpoint=a:1")
+        .run(
+            context ->
+                assertThat(Contexts.analysisOf(context))
+                    .contains("cornerstone.endpoint is unknown"));
   }
 
   @Test

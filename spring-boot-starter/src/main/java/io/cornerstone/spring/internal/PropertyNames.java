@@ -41,6 +41,22 @@ public final class PropertyNames {
               "integration", "io.cornerstone.spring.integration.IntegrationProperties",
               "shedlock", "io.cornerstone.spring.shedlock.ShedLockProperties"));
 
+  /** The settings and groups that only the starter's own client uses. */
+  private static final Set<String> OF_OUR_CLIENT =
+      Set.of(
+          "endpoints",
+          "key-prefix",
+          "username",
+          "password",
+          "password-file",
+          "token",
+          "token-file",
+          "call-timeout",
+          "connect-timeout",
+          "member-sync-interval",
+          "await-cluster",
+          "ssl");
+
   /**
    * @param head the name up to its first unknown element
    * @param known what can stand in place of that element; groups end with {@code .*}
@@ -68,6 +84,9 @@ public final class PropertyNames {
   /**
    * Warns of unknown names that resemble a known one, also in the groups of the adapters. The
    * application may read other names itself, as it does with those that its beans have bound.
+   *
+   * <p>Names that resemble a setting of the starter's client get no warning. With that client,
+   * {@link #check} refuses them. Without it, they may configure the application's own.
    */
   public static void warnOfMisspellings(ApplicationContext context) {
     BoundConfigurationProperties bound = BoundConfigurationProperties.get(context);
@@ -78,15 +97,20 @@ public final class PropertyNames {
       if (unknown != null && !isBound && reported.add(unknown.head())) {
         ConfigurationPropertyName head = unknown.head();
         Spelling.nearest(head.getLastElement(Form.UNIFORM), unknown.known())
+            .map(nearest -> head.getParent() + "." + nearest)
+            .filter(meant -> !isOfOurClient(meant))
             .ifPresent(
-                nearest ->
+                meant ->
                     LOG.warn(
-                        "the starter ignores the unknown property {}; did you mean {}.{}?",
+                        "the starter ignores the unknown property {}; did you mean {}?",
                         head,
-                        head.getParent(),
-                        nearest));
+                        meant));
       }
     }
+  }
+
+  private static boolean isOfOurClient(String name) {
+    return OF_OUR_CLIENT.stream().anyMatch(own -> (name + ".").startsWith(ROOT + "." + own + "."));
   }
 
   /**
