@@ -104,6 +104,27 @@ class SavedConfigTest {
         .contains(new Credentials("😀", "a\tb"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"a.json", "a.JSON"})
+  void nullInJsonMeansNotSet(String name) throws IOException {
+    assertThat(read(name, "{\"user\": null, \"password\": null}").credentials()).isEmpty();
+    assertThat(read(name, "{\"user\":null,\"password\":null,\"token\":\"t\"}").tokenSupplier())
+        .isPresent();
+    assertThat(read(name, "{\"user\": \"anna\", \"password\": null}").credentials())
+        .contains(new Credentials("anna", ""));
+    assertThatThrownBy(() -> read(name, "{\"user\": null, \"password\": \"p\"}"))
+        .hasMessageContaining("a password needs a user");
+  }
+
+  @Test
+  void nullIsALoginInQuotesAndInYaml() throws IOException {
+    Credentials literal = new Credentials("null", "null");
+    assertThat(read("a.json", "{\"user\": \"null\", \"password\": \"null\"}").credentials())
+        .contains(literal);
+    assertThat(read("a.yml", "{\"user\": null, \"password\": null}").credentials())
+        .contains(literal);
+  }
+
   @Test
   void anEmojiMayBeAnywhere() throws IOException {
     for (int length = 1018; length < 1030; length++) {

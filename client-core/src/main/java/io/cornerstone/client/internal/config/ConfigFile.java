@@ -70,7 +70,7 @@ public final class ConfigFile {
 
   private static List<Setting> yaml(Path file, String text) {
     try {
-      return YamlSettings.read(text);
+      return YamlSettings.read(text, JSON_NAME.matcher(file.toString()).matches());
     } catch (NoClassDefFoundError e) {
       throw new IllegalStateException(
           file + " is YAML, which needs org.snakeyaml:snakeyaml-engine on the class path", e);

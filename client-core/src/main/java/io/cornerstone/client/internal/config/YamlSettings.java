@@ -21,7 +21,7 @@ import org.snakeyaml.engine.v2.nodes.Tag;
  * so that a numeric password keeps its leading zeros.
  */
 final class YamlSettings {
-  /** Settings for which {@code null} and {@code ~} are texts like any other. */
+  /** Settings for which {@code null} and {@code ~} are texts like any other in YAML. */
   private static final Set<String> LITERAL = Set.of("user", "password");
 
   /** Not after a comma, where a list of endpoints may continue. */
@@ -30,9 +30,10 @@ final class YamlSettings {
   private YamlSettings() {}
 
   /**
+   * @param isJson whether an unquoted {@code null} means "not set" for every setting
    * @throws IllegalArgumentException with a position, but without a value
    */
-  static List<Setting> read(String text) {
+  static List<Setting> read(String text, boolean isJson) {
     List<Node> documents = Yaml.documents(text).stream().filter(one -> !Yaml.isNull(one)).toList();
     if (documents.isEmpty()) {
       return List.of();
@@ -53,7 +54,7 @@ final class YamlSettings {
       }
       Node node = entry.getValueNode();
       int line = line(entry.getKeyNode().getStartMark());
-      String value = value(name, node);
+      String value = isJson && isJsonNull(node) ? "" : value(name, node);
       settings.add(new Setting(name, value, line, line == suspectLine));
       if (name.equals("password")) {
         suspectLine = line(node.getEndMark()) + (value.isEmpty() ? 1 : 0);
@@ -74,6 +75,10 @@ final class YamlSettings {
 
   private static int line(Optional<Mark> mark) {
     return mark.orElseThrow().getLine() + 1;
+  }
+
+  private static boolean isJsonNull(Node value) {
+    return Yaml.isNull(value) && text(value).equals("null");
   }
 
   private static String value(String name, Node value) {
