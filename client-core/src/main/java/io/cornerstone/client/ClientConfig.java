@@ -149,6 +149,10 @@ public final class ClientConfig {
    *       endpoints).
    * </ol>
    *
+   * <p>With {@code ETCDCTL_INSECURE_TRANSPORT=false}, the default endpoint and those of {@code
+   * ETCDCTL_ENDPOINTS} that have no scheme use TLS, and {@code ETCDCTL_DISCOVERY_SRV} uses only the
+   * records for TLS.
+   *
    * <p>A password or its file applies only to a user name of the same source. Empty variables are
    * ignored, and so are variables with other names.
    *

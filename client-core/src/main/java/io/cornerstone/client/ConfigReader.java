@@ -46,7 +46,7 @@ final class ConfigReader {
   /** The settings that say who the client is. Each excludes the others. */
   static final List<String> LOGINS = List.of("user", "token", "token-file");
 
-  /** The default endpoint of a client with TLS files, as in etcdctl. */
+  /** The default endpoint of a client that uses TLS, as in etcdctl. */
   private static final List<String> LOCAL_WITH_TLS = List.of("https://127.0.0.1:2379");
 
   /** Settings that accept any text, and that logs and later errors print. */
@@ -128,10 +128,12 @@ final class ConfigReader {
   private ClientConfig withEndpoints(ClientConfig config) {
     String text = source.values().get("endpoints");
     if (text == null) {
-      return tls().equals(TlsFiles.DEFAULT) ? config : config.withEndpoints(LOCAL_WITH_TLS);
+      boolean usesTls = source.needsTls() || !tls().equals(TlsFiles.DEFAULT);
+      return usesTls ? config.withEndpoints(LOCAL_WITH_TLS) : config;
     }
     try {
-      return config.withEndpoints(List.of(text));
+      ClientConfig asWritten = config.withEndpoints(List.of(text));
+      return source.needsTls() ? withHttps(asWritten) : asWritten;
     } catch (IllegalArgumentException e) {
       // A word without a scheme may be a password that has slipped into the list.
       if (source.fromFile().contains("endpoints")
@@ -143,6 +145,12 @@ final class ConfigReader {
       }
       throw new IllegalArgumentException(source.label("endpoints") + ": " + e.getMessage(), e);
     }
+  }
+
+  /** Adds {@code https} to the endpoints that have no scheme. */
+  private static ClientConfig withHttps(ClientConfig config) {
+    return config.withEndpoints(
+        config.endpoints().stream().map(endpoint -> Endpoints.withScheme(endpoint, true)).toList());
   }
 
   private ClientConfig withCredentials(ClientConfig config) {
@@ -211,6 +219,9 @@ final class ConfigReader {
 
   private TlsFiles tls() {
     TlsFiles files = tlsFiles();
+    if (source.needsTlsRecords() && files.equals(TlsFiles.DEFAULT)) {
+      files = TlsFiles.REQUIRED;
+    }
     String name = source.values().get("server-name");
     try {
       return name == null ? files : files.withServerName(name);

@@ -20,12 +20,21 @@ import org.slf4j.LoggerFactory;
  * @param values by name, such as {@code call-timeout}
  * @param labels by name: the text that messages use for the setting, if it is not the name
  * @param fromFile the names whose values come from a file, which messages do not quote
+ * @param needsTls whether etcdctl's variables demand TLS, and no other source has set the endpoints
  */
-record ConfigSource(Map<String, String> values, Map<String, String> labels, Set<String> fromFile) {
+record ConfigSource(
+    Map<String, String> values,
+    Map<String, String> labels,
+    Set<String> fromFile,
+    boolean needsTls) {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigSource.class);
   private static final String OURS = "CORNERSTONE_CLIENT_";
   private static final String FILE = OURS + "CONFIG";
   private static final String ETCDCTL_TOKEN = "ETCDCTL_AUTH_JWT_TOKEN";
+  private static final String ETCDCTL_SRV = "ETCDCTL_DISCOVERY_SRV";
+  private static final String ETCDCTL_INSECURE = "ETCDCTL_INSECURE_TRANSPORT";
+  private static final Pattern TRUE = Pattern.compile("(?i)1|t|true");
+  private static final Pattern FALSE = Pattern.compile("(?i)0|f|false");
   private static final Set<String> PASSWORDS = Set.of("password", "password-file");
   private static final Pattern NUMBER = Pattern.compile("-?\\d{1,4}");
   private static final Map<String, String> ETCDCTL =
@@ -40,7 +49,7 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels, Set<
           "ETCDCTL_KEY", "key-file");
 
   private ConfigSource() {
-    this(new TreeMap<>(), new TreeMap<>(), new HashSet<>());
+    this(new TreeMap<>(), new TreeMap<>(), new HashSet<>(), false);
   }
 
   static ConfigSource of(Map<String, String> values) {
@@ -55,6 +64,14 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels, Set<
   }
 
   static ConfigSource ofFile(Path file) {
+    ConfigSource source = read(file);
+    if (source.values.isEmpty()) {
+      warnOfEmpty(file);
+    }
+    return source;
+  }
+
+  private static ConfigSource read(Path file) {
     ConfigSource source = new ConfigSource();
     Map<String, Setting> last = new TreeMap<>();
     ConfigFile.read(file).forEach(setting -> last.put(setting.name(), setting));
@@ -65,22 +82,40 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels, Set<
           source.put(name, setting.value(), place + file);
         });
     source.fromFile.addAll(source.values.keySet());
-    if (source.values.isEmpty()) {
-      LOG.warn(
-          "the client's configuration {} has no settings; unless they are set elsewhere, the client connects to 127.0.0.1:2379, without a key prefix or a login",
-          file);
-    }
     return source;
+  }
+
+  private static void warnOfEmpty(Path file) {
+    LOG.warn(
+        "the client's configuration {} has no settings; unless they are set elsewhere, the client connects to 127.0.0.1:2379, without a key prefix or a login",
+        file);
   }
 
   static ConfigSource ofEnvironment(Map<String, String> environment) {
     ConfigSource source = ofEtcdctl(environment);
     String file = variable(environment, FILE);
-    if (!file.isEmpty()) {
-      source.putAll(ofFile(FileNames.path(file)));
+    ConfigSource ofFile = file.isEmpty() ? new ConfigSource() : read(FileNames.path(file));
+    ConfigSource ours = ofOurs(environment);
+    source.putAll(ofFile);
+    source.putAll(ours);
+    if (!file.isEmpty() && ofFile.values.isEmpty() && !source.hasEndpoints()) {
+      warnOfEmpty(FileNames.path(file));
     }
-    source.putAll(ofOurs(environment));
-    return source;
+    boolean needsTls = demandsTls(environment) && !ofFile.hasEndpoints() && !ours.hasEndpoints();
+    return new ConfigSource(source.values, source.labels, source.fromFile, needsTls);
+  }
+
+  private static boolean demandsTls(Map<String, String> environment) {
+    String value = variable(environment, ETCDCTL_INSECURE);
+    if (FALSE.matcher(value).matches()) {
+      return true;
+    }
+    if (!value.isEmpty() && !TRUE.matcher(value).matches()) {
+      LOG.warn(
+          "{} has no effect, since it is neither true nor false; set it to false for TLS",
+          ETCDCTL_INSECURE);
+    }
+    return false;
   }
 
   private static ConfigSource ofOurs(Map<String, String> environment) {
@@ -98,9 +133,9 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels, Set<
 
   private static ConfigSource ofEtcdctl(Map<String, String> environment) {
     ConfigSource source = new ConfigSource();
-    String domain = variable(environment, "ETCDCTL_DISCOVERY_SRV");
+    String domain = variable(environment, ETCDCTL_SRV);
     if (!domain.isEmpty()) {
-      source.put("endpoints", "srv://" + domain, "ETCDCTL_DISCOVERY_SRV");
+      source.put("endpoints", "srv://" + domain, ETCDCTL_SRV);
     }
     ETCDCTL.forEach(
         (variable, name) -> {
@@ -131,6 +166,15 @@ record ConfigSource(Map<String, String> values, Map<String, String> labels, Set<
 
   private static String variable(Map<String, String> environment, String name) {
     return Typed.value(environment.getOrDefault(name, ""));
+  }
+
+  private boolean hasEndpoints() {
+    return values.containsKey("endpoints");
+  }
+
+  /** Whether the endpoints are etcdctl's domain, and only its records for TLS may be used. */
+  boolean needsTlsRecords() {
+    return needsTls && label("endpoints").equals(ETCDCTL_SRV);
   }
 
   /** The text that messages use for a value. A typo in a file can join it with the password. */

@@ -26,6 +26,10 @@ public final class TlsFiles {
   /** Trusts the default trust store of the JVM and sends no client certificate. */
   public static final TlsFiles DEFAULT = new TlsFiles(null, null, null);
 
+  /** As {@link #DEFAULT}, but an endpoint that leaves the choice open uses TLS. */
+  static final TlsFiles REQUIRED =
+      new TlsFiles(DEFAULT, new Handshake(List.of(), List.of(), Optional.empty(), true));
+
   private final @Nullable Path trustedCa;
   private final @Nullable Path certificate;
   private final @Nullable Path key;
@@ -36,8 +40,11 @@ public final class TlsFiles {
 
   /** What the client offers and expects; an empty list stands for the default. */
   private record Handshake(
-      List<String> protocols, List<String> ciphers, Optional<String> serverName) {
-    static final Handshake ANY = new Handshake(List.of(), List.of(), Optional.empty());
+      List<String> protocols,
+      List<String> ciphers,
+      Optional<String> serverName,
+      boolean isRequired) {
+    static final Handshake ANY = new Handshake(List.of(), List.of(), Optional.empty(), false);
   }
 
   /**
@@ -171,8 +178,7 @@ public final class TlsFiles {
    */
   public TlsFiles withProtocols(List<String> protocols) {
     requireNonNull(protocols, "protocols");
-    return new TlsFiles(
-        this, new Handshake(TlsNames.protocols(protocols), ciphers(), serverName()));
+    return withHandshake(TlsNames.protocols(protocols), ciphers(), serverName());
   }
 
   /**
@@ -183,7 +189,7 @@ public final class TlsFiles {
    */
   public TlsFiles withCiphers(List<String> ciphers) {
     requireNonNull(ciphers, "ciphers");
-    return new TlsFiles(this, new Handshake(protocols(), TlsNames.ciphers(ciphers), serverName()));
+    return withHandshake(protocols(), TlsNames.ciphers(ciphers), serverName());
   }
 
   /**
@@ -197,12 +203,18 @@ public final class TlsFiles {
    */
   public TlsFiles withServerName(String serverName) {
     String name = TlsNames.serverName(requireNonNull(serverName, "serverName"));
-    return new TlsFiles(this, new Handshake(protocols(), ciphers(), Optional.of(name)));
+    return withHandshake(protocols(), ciphers(), Optional.of(name));
   }
 
   /** See {@link #withServerName}; empty for the host of each endpoint. */
   public Optional<String> serverName() {
     return handshake.serverName();
+  }
+
+  private TlsFiles withHandshake(
+      List<String> protocols, List<String> ciphers, Optional<String> serverName) {
+    return new TlsFiles(
+        this, new Handshake(protocols, ciphers, serverName, handshake.isRequired()));
   }
 
   private TlsFiles keepingHandshake(TlsFiles identity) {
@@ -274,6 +286,7 @@ public final class TlsFiles {
   public String toString() {
     return (secretKey == null ? "TlsFiles" + settings() : "TlsFiles[shared secret]")
         + (protocols().isEmpty() && ciphers().isEmpty() ? "" : " " + protocols() + ciphers())
+        + (handshake.isRequired() ? " required" : "")
         + serverName().map(name -> " for " + name).orElse("");
   }
 }

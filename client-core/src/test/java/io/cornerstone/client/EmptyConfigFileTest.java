@@ -4,9 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +14,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EmptyConfigFileTest {
@@ -44,6 +43,24 @@ class EmptyConfigFileTest {
     assertThat(logOf(() -> ClientConfig.fromFile(file))).doesNotContain(file.toString());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "CORNERSTONE_CLIENT_ENDPOINTS, a:1, false",
+    "ETCDCTL_ENDPOINTS, a:1, false",
+    "ETCDCTL_DISCOVERY_SRV, example.test, false",
+    "ETCDCTL_ENDPOINTS, '', true",
+    "CORNERSTONE_CLIENT_CALL_TIMEOUT, 3s, true",
+    "ETCDCTL_INSECURE_TRANSPORT, false, true"
+  })
+  void warnsOnlyIfNoVariableSetsTheEndpoints(String variable, String value, boolean warns)
+      throws IOException {
+    Path file = Files.writeString(directory.resolve("a.yml"), "# endpoints: a:1\n");
+    Map<String, String> variables =
+        Map.of("CORNERSTONE_CLIENT_CONFIG", file.toString(), variable, value);
+    String log = CapturedLog.of(() -> ClientConfig.fromEnvironment(variables));
+    assertThat(log.contains(file + " has no settings")).as(log).isEqualTo(warns);
+  }
+
   private static void assertWarns(Path file) {
     Map<String, String> variables = Map.of("CORNERSTONE_CLIENT_CONFIG", file.toString());
     assertThat(logOf(() -> ClientConfig.fromFile(file)))
@@ -53,14 +70,7 @@ class EmptyConfigFileTest {
   }
 
   private static String logOf(Supplier<ClientConfig> read) {
-    ByteArrayOutputStream log = new ByteArrayOutputStream();
-    PrintStream before = System.err;
-    System.setErr(new PrintStream(log, true, UTF_8));
-    try {
-      assertThat(read.get().endpoints()).isEqualTo(ClientConfig.DEFAULT.endpoints());
-    } finally {
-      System.setErr(before);
-    }
-    return log.toString(UTF_8);
+    return CapturedLog.of(
+        () -> assertThat(read.get().endpoints()).isEqualTo(ClientConfig.DEFAULT.endpoints()));
   }
 }

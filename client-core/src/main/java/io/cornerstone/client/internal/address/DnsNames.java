@@ -74,7 +74,7 @@ public final class DnsNames implements Names {
       throw new UnknownHostException(
           TLS_SERVICE
               + service.domain()
-              + " has no record, and a client with TLS files uses no other");
+              + " has no record, and a client that needs TLS uses no other");
     }
     return encrypted.isEmpty() ? members(service, SERVICE, false) : encrypted;
   }
