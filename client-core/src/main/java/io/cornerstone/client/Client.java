@@ -6,6 +6,7 @@ import io.cornerstone.client.auth.Auth;
 import io.cornerstone.client.cluster.Cluster;
 import io.cornerstone.client.election.ElectionService;
 import io.cornerstone.client.internal.GrpcClient;
+import io.cornerstone.client.internal.address.PlainEndpoints;
 import io.cornerstone.client.lock.LockService;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.observe.ClientObserver;
@@ -71,7 +72,9 @@ public interface Client extends Keyspace, AutoCloseable {
    *     message names their versions and the fix
    */
   static Client connect(ClientConfig config) {
-    return GrpcClient.start(requireNonNull(config, "config"));
+    requireNonNull(config, "config");
+    PlainEndpoints.warn(config.endpoints(), config.tls());
+    return GrpcClient.start(config);
   }
 
   /** The members of the cluster. */

@@ -328,7 +328,7 @@ public final class ClientConfig {
   /**
    * Sets the files for TLS connections. With a CA, a certificate, a server name or a secret,
    * endpoints without a scheme and {@code srv} endpoints always use TLS. {@code http} and {@code
-   * dns} endpoints never do.
+   * dns} endpoints never do, and a client that has no other kind logs a warning.
    */
   public ClientConfig withTls(TlsFiles tls) {
     ConfigDraft draft = draft();
