@@ -6,6 +6,7 @@ import io.cornerstone.cli.proxy.upstream.Upstream;
 import io.cornerstone.cli.proxy.upstream.Upstreams;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.internal.address.EndpointSpec;
+import io.cornerstone.client.internal.address.PlainEndpoints;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.HostNames;
 import io.cornerstone.internal.input.PemFile;
@@ -61,11 +62,13 @@ final class MemberChannels {
             settings.clientLimits.requestBytesMax() + ProxyServices.MESSAGE_OVERHEAD_BYTES);
     Upstreams members =
         new Upstreams(url -> new Upstream(url, channel(settings, dialing, url, limit), namespace));
-    members.set(
+    List<String> urls =
         settings.endpoints.stream()
             .map(endpoint -> Endpoints.withScheme(Endpoints.clean(endpoint), hasTls))
-            .map(endpoint -> URI.create(EndpointSpec.parseAddress(endpoint).toString()))
-            .toList());
+            .map(endpoint -> EndpointSpec.parseAddress(endpoint).toString())
+            .toList();
+    members.set(urls.stream().map(URI::create).toList());
+    PlainEndpoints.warn(urls, settings.memberTls);
     return members;
   }
 

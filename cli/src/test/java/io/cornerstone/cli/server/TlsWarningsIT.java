@@ -2,6 +2,9 @@ package io.cornerstone.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.server.tls.TestAuthority;
+import io.cornerstone.server.x509.Pem;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -26,6 +29,16 @@ class TlsWarningsIT {
       assertThat(service.awaitOutput(ready))
           .contains(flag + " has no effect on callers")
           .containsOnlyOnce("has no effect");
+    }
+  }
+
+  @Test
+  void aProxyWarnsOfACaThatNoEndpointUses(@TempDir Path directory) throws Exception {
+    Files.writeString(directory.resolve("ca.pem"), Pem.text(new TestAuthority().certificate()));
+    String line = MainProcess.PROXY + " --cacert=ca.pem --endpoints=http://PEER";
+    try (MainProcess proxy = new MainProcess(directory, line, Map.of())) {
+      assertThat(proxy.awaitOutput("started gRPC proxy"))
+          .containsOnlyOnce("(trusted CA) has no effect");
     }
   }
 
