@@ -3,6 +3,7 @@ package io.cornerstone.testkit.cluster;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import java.time.Duration;
@@ -57,7 +58,7 @@ final class StatusProbe implements AutoCloseable {
     Client current = client;
     if (current == null) {
       // A test may block the callbacks of its clients, or run them itself.
-      current = Client.connect(config.get().withCallbackExecutor(Runnable::run));
+      current = GrpcClient.start(config.get().withCallbackExecutor(Runnable::run));
       client = current;
     }
     return current;

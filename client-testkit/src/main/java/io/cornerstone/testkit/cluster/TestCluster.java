@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.auth.Permission;
+import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.client.maintenance.StatusResult;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
@@ -417,7 +418,7 @@ public final class TestCluster implements AutoCloseable {
 
   /** Returns a new client for all members; the caller closes it. */
   public Client newClient() {
-    return Client.connect(config.clientConfig(endpoints()));
+    return GrpcClient.start(config.clientConfig(endpoints()));
   }
 
   /**
@@ -431,7 +432,7 @@ public final class TestCluster implements AutoCloseable {
           "the cluster has no users: declare accessControl = true at @WithCluster, or use"
               + " TestClusterConfig.withAccessControl");
     }
-    return Client.connect(
+    return GrpcClient.start(
         config.clientConfig(endpoints()).withCredentials(users().replace(user, permissions)));
   }
 

@@ -6,6 +6,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.TlsFiles;
+import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.testkit.host.JvmFlags;
@@ -273,7 +274,7 @@ public record TestClusterConfig(
 
   private int size(Backend.Endpoints running) {
     ClientConfig asked = clientConfig(running.endpoints()).withCallbackExecutor(Runnable::run);
-    try (Client asking = Client.connect(asked)) {
+    try (Client asking = GrpcClient.start(asked)) {
       return Waiting.join(asking.cluster().memberList()).members().size();
     }
   }

@@ -3,6 +3,7 @@ package io.cornerstone.testkit.namespace;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.testkit.cluster.Capability;
@@ -45,13 +46,13 @@ final class SharedCluster {
     this.isOurs = isOurs(config);
     this.cluster = TestCluster.start(config);
     this.cleaner =
-        Client.connect(
+        GrpcClient.start(
             config
                 .clientConfig(cluster.endpoints())
                 .withCallTimeout(TestCluster.PATIENCE)
                 .withCallbackExecutor(Runnable::run)); // That of a test may be blocked or closed.
     TestClusterConfig plain = config.withClient(TestClusterConfig.DEFAULT.client());
-    this.spare = new SpareClient(() -> Client.connect(plain.clientConfig(cluster.endpoints())));
+    this.spare = new SpareClient(() -> GrpcClient.start(plain.clientConfig(cluster.endpoints())));
   }
 
   private static boolean isOurs(TestClusterConfig config) {
@@ -148,7 +149,7 @@ final class SharedCluster {
   Client newClient(TestClusterConfig config) {
     return config.client().equals(TestClusterConfig.DEFAULT.client())
         ? spare.take()
-        : Client.connect(config.clientConfig(endpoints()));
+        : GrpcClient.start(config.clientConfig(endpoints()));
   }
 
   /**
