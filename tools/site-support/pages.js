@@ -1,0 +1,154 @@
+// Builds the pages of the site from the Markdown of the checkout in the current folder.
+// Usage: node pages.js SOURCE_URL FOLDER, with Zensical on the PATH. The result is FOLDER/site.
+//
+// Zensical reads one folder, so the pages are copied into FOLDER/docs, each with its path in the checkout.
+// Zensical checks the links between pages and their anchors. This script checks the links to other files.
+
+import { spawnSync, execFileSync } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { posix as path } from 'node:path';
+import process from 'node:process';
+
+/** @typedef {string | {[title: string]: string | Entry[]}} Entry A page, a link or a section of the navigation. */
+
+const INDEX = 'docs/README.md';
+const CODE_BLOCK = /(^```[^]*?^```$)/m;
+const LINK = /(`[^`\n]+`)|\]\((?![a-z]+:)([^)#\s]+)(#[^)\s]*)?\)/g;
+const LIST_OR_TABLE = /^([-*] |\d+\. |\|)/;
+
+const [sourceUrl = '', folder = ''] = process.argv.slice(2);
+const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { encoding: 'utf8' })
+  .split('\0')
+  .filter((file) => existsSync(file));
+const pages = files.filter((file) => file.endsWith('.md'));
+const images = files.filter((file) => file.startsWith('docs/images/'));
+const unlisted = new Set(pages);
+/** @type {string[]} */
+const problems = [];
+
+/** @param {string} page */
+function read(page) {
+  return readFileSync(page, 'utf8');
+}
+
+/**
+ * Returns the file or folder of the checkout that a link names. A folder with a README stands for that page.
+ * @param {string} page
+ * @param {string} link
+ */
+function targetOf(page, link) {
+  const target = path.join(path.dirname(page), link).replace(/\/$/, '');
+  const readme = path.join(target, 'README.md');
+  return pages.includes(readme) ? readme : target;
+}
+
+/**
+ * Returns the address that a link has in the site.
+ * @param {string} page
+ * @param {string} link
+ * @param {string} anchor
+ */
+function addressOf(page, link, anchor) {
+  const target = targetOf(page, link);
+  if (pages.includes(target) || images.includes(target)) {
+    return path.relative(path.dirname(page), target) + anchor;
+  }
+  if (!files.some((file) => file === target || file.startsWith(`${target}/`))) {
+    problems.push(`${page}: the link to ${link} leads to no file`);
+  } else if (anchor) {
+    problems.push(`${page}: the link to ${link}${anchor} has an anchor, but leads to no page`);
+  }
+  return `${sourceUrl.replace(/\/$/, '')}/${target}`;
+}
+
+/**
+ * Unlike a git host, Zensical needs an empty line before a list or a table,
+ * and four spaces before the content of a list's item.
+ * @param {string} prose
+ */
+function inZensicalsDialect(prose) {
+  let isInListOrTable = false;
+  const lines = prose.split('\n').map((line) => {
+    const begins = !isInListOrTable && LIST_OR_TABLE.test(line);
+    isInListOrTable = begins || (isInListOrTable && line !== '' && !line.startsWith('#'));
+    return begins ? `\n${line}` : line.replace(/^ {2,3}(?=\S)/, '    ');
+  });
+  return lines.join('\n');
+}
+
+/** @param {string} page */
+function converted(page) {
+  const parts = read(page).split(CODE_BLOCK).map((part) => {
+    if (part.startsWith('```')) {
+      return `\n${part}\n`;
+    }
+    return inZensicalsDialect(part).replace(LINK, (_, code, link, anchor = '') => code ?? `](${addressOf(page, link, anchor)})`);
+  });
+  // The theme loads Mermaid from another host, unless the page has loaded it.
+  if (parts.some((part) => part.startsWith('\n```mermaid'))) {
+    parts.push(`\n<script src="${path.relative(path.dirname(page), 'mermaid/mermaid.min.js')}"></script>\n`);
+  }
+  // The changelog names each feature, and would come before the page that explains it.
+  return (page === 'CHANGELOG.md' ? '---\nsearch: {exclude: true}\n---\n' : '') + parts.join('');
+}
+
+/**
+ * Lists the pages that a text links to, unless they are listed already. The pages of a linked folder form a section.
+ * @param {string} page
+ * @param {string} text
+ * @returns {Entry[]}
+ */
+function listLinked(page, text) {
+  /** @type {Entry[]} */
+  const entries = [];
+  for (const link of text.matchAll(LINK)) {
+    const target = link[2] ? targetOf(page, link[2]) : '';
+    const inFolder = pages.filter((one) => path.dirname(one) === target && unlisted.delete(one));
+    if (inFolder.length > 0) {
+      const title = text.slice(text.lastIndexOf('[', link.index) + 1, link.index);
+      entries.push({ [title.charAt(0).toUpperCase() + title.slice(1)]: inFolder });
+    } else if (unlisted.delete(target)) {
+      entries.push(target);
+    }
+  }
+  return entries;
+}
+
+/**
+ * Returns a section for each heading of the index. The examples and the pages for contributors have their own indexes.
+ * @returns {Entry[]}
+ */
+function navigation() {
+  const ownIndexes = { Examples: 'examples/README.md', Contributing: 'CONTRIBUTING.md' };
+  ['README.md', INDEX, ...Object.values(ownIndexes)].forEach((page) => unlisted.delete(page));
+  const sections = read(INDEX).split(/^## /m).slice(1);
+  return [
+    'README.md',
+    INDEX,
+    ...sections.map((section) => ({ [section.slice(0, section.indexOf('\n'))]: listLinked(INDEX, section) })),
+    { Javadoc: [{ Java: 'javadoc/index.html' }, { Kotlin: 'javadoc-kotlin/index.html' }] },
+    ...Object.entries(ownIndexes).map(([title, page]) => ({ [title]: [page, ...listLinked(page, read(page))] })),
+  ];
+}
+
+/** @param {string} file */
+function placeFor(file) {
+  const place = path.join(folder, 'docs', file);
+  mkdirSync(path.dirname(place), { recursive: true });
+  return place;
+}
+
+rmSync(path.join(folder, 'docs'), { recursive: true, force: true });
+pages.forEach((page) => writeFileSync(placeFor(page), converted(page)));
+images.forEach((image) => cpSync(image, placeFor(image)));
+cpSync(new URL('site.css', import.meta.url), placeFor('site.css'));
+const settings = path.join(folder, 'zensical.yml');
+writeFileSync(settings, `${readFileSync(new URL('zensical.yml', import.meta.url), 'utf8')}nav: ${JSON.stringify(navigation())}\n`);
+unlisted.forEach((page) => problems.push(`${page}: the navigation lacks this page; link to it from ${INDEX} or CONTRIBUTING.md`));
+
+problems.forEach((problem) => console.error(problem));
+const build = spawnSync('zensical', ['build', '--clean', '--strict', '--config-file', settings], { stdio: 'inherit' });
+if (build.error) {
+  throw build.error;
+}
+process.exitCode = build.status === 0 && problems.length === 0 ? 0 : 1;

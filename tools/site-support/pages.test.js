@@ -1,0 +1,75 @@
+// Runs pages.js on small checkouts.
+
+import assert from 'node:assert/strict';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import process from 'node:process';
+import { after, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+
+const SCRIPT = fileURLToPath(new URL('pages.js', import.meta.url));
+const FILES = {
+  '.gitignore': 'target/',
+  'Lock.java': '',
+  'README.md': '# Front',
+  'CONTRIBUTING.md': '# Contributing',
+  'examples/README.md': '# Examples',
+  'docs/README.md': '# Index\n## Start\n[Locks](locks.md)',
+  'docs/locks.md': "# Locks\n## etcd's `--flag`",
+};
+const checkouts = mkdtempSync(path.join(tmpdir(), 'site-'));
+
+after(() => rmSync(checkouts, { recursive: true }));
+
+/** @param {Record<string, string>} changes */
+function build(changes) {
+  const cwd = mkdtempSync(path.join(checkouts, 'checkout-'));
+  for (const [file, text] of Object.entries({ ...FILES, ...changes })) {
+    mkdirSync(path.dirname(path.join(cwd, file)), { recursive: true });
+    writeFileSync(path.join(cwd, file), `${text}\n`);
+  }
+  execFileSync('git', ['init', '--quiet'], { cwd });
+  const run = spawnSync(process.execPath, [SCRIPT, 'https://source.invalid/main/', 'target'], { cwd, encoding: 'utf8' });
+  const frontPage = () => readFileSync(path.join(cwd, 'target/site/index.html'), 'utf8');
+  return { status: run.status, output: run.stdout + run.stderr, frontPage };
+}
+
+test('links lead to pages, anchors and source files, and code stays as it is', () => {
+  const links = '[a](docs/locks.md#etcds---flag) [b](examples) [`c`](Lock.java) `d[0](e)`\n```\nf[0](g)\n- h\n```';
+  const { status, output, frontPage } = build({ 'README.md': links });
+
+  assert.equal(status, 0, output);
+  assert.match(frontPage(), /href="docs\/locks.html#etcds---flag">a<.*href="examples\/index.html">b</);
+  assert.match(frontPage(), /href="https:\/\/source.invalid\/main\/Lock.java"><code>c</);
+  assert.match(frontPage(), /d\[0\]\(e\).*f\[0\]\(g\)\n- h/s);
+});
+
+test('lists and tables need no empty line before them', () => {
+  const { frontPage } = build({ 'README.md': 'Steps:\n1. one\n   - inner\n\nTable:\n| head |\n|---|\n| cell |' });
+
+  assert.match(frontPage(), /<ol>\s*<li>one<ul>\s*<li>inner<.*<td>cell</s);
+});
+
+for (const [link, message] of Object.entries({
+  'docs/none.md': /none.md leads to no file/,
+  'None.java': /None.java leads to no file/,
+  'docs/locks.md#none': /anchor does not exist/,
+  '#none': /anchor does not exist/,
+  'Lock.java#none': /has an anchor, but leads to no page/,
+})) {
+  test(`a link to ${link} fails the build`, () => {
+    const { status, output } = build({ 'README.md': `[broken](${link})` });
+
+    assert.equal(status, 1);
+    assert.match(output, message);
+  });
+}
+
+test('a page that no index lists fails the build', () => {
+  const { status, output } = build({ 'docs/lost.md': '# Lost' });
+
+  assert.equal(status, 1);
+  assert.match(output, /lost.md: the navigation lacks this page/);
+});
