@@ -119,7 +119,8 @@ export class Browser {
   async errors() {
     /** @type {{message: string}[]} */
     const entries = await post(`${this.#session}/se/log`, { type: 'browser' });
-    return entries.map((entry) => entry.message);
+    // For a page without an icon, the browser tries the root of the host, which is no part of the site.
+    return entries.map((entry) => entry.message).filter((message) => !message.startsWith(new URL('/favicon.ico', this.site).href));
   }
 
   async close() {
