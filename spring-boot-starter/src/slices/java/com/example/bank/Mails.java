@@ -12,7 +12,7 @@ public class Mails {
   private final Set<String> tried = ConcurrentHashMap.newKeySet();
   private final Set<String> sent = ConcurrentHashMap.newKeySet();
 
-  @TimerListener("reminders")
+  @TimerListener("${reminders.name:reminders}")
   public void remind(String mail) {
     sent.add(mail);
   }
