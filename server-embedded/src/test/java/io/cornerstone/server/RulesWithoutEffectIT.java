@@ -126,6 +126,14 @@ class RulesWithoutEffectIT {
         .contains("clientTls.withTrustedCas", "secret replaces");
   }
 
+  @Test
+  void aSecretBesideAUnixSocketGetsNoWarning(@TempDir Path directory) throws Exception {
+    final String secret = "0123456789abcdef";
+    final String url = "unix://" + directory.resolve("socket");
+    assertThat(member(clients(TlsConfig.DEFAULT.withSharedSecret(secret), url))).isEmpty();
+    assertThat(instance(join().withSecret(secret), clients(TlsConfig.DEFAULT, url))).isEmpty();
+  }
+
   private static JoinConfig join() {
     return JoinConfig.of("127.0.0.1:" + FreePorts.one()).withVoters(1);
   }

@@ -72,7 +72,7 @@ public final class SecurityWarnings {
     if (Stream.concat(urls.stream(), metricsUrls.stream()).anyMatch(TlsSetup::isHttps)) {
       final boolean isSelfSigned = tls.identity().isEmpty();
       lines.addAll(rules.withoutEffectDespiteTls(urls, isSelfSigned, "TlsConfig.withTrustedCa"));
-    } else {
+    } else if (!TlsSetup.hasSecret(tls)) { // With a secret, such URLs can only be Unix sockets.
       lines.addAll(
           rules.allWithoutEffect(
               "%s has no https URL; give the port a certificate, and use https".formatted(urls)));

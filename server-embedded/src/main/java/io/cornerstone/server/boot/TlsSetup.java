@@ -89,11 +89,14 @@ public final class TlsSetup {
         FoundingPlan.peerUrls(config, List.of()));
   }
 
+  static boolean hasSecret(TlsConfig tls) {
+    return tls.serverName().equals(Optional.of(SecretCertificates.SERVER_NAME));
+  }
+
   /** A secret promises to keep strangers out, which an {@code http} URL would let in. */
   private static void checkSecret(String kind, TlsConfig tls, List<URI> urls) {
-    final boolean hasSecret = tls.serverName().equals(Optional.of(SecretCertificates.SERVER_NAME));
     for (URI url : urls) {
-      if (hasSecret && "http".equals(url.getScheme())) {
+      if (hasSecret(tls) && "http".equals(url.getScheme())) {
         throw new ServerStartException(
             "%sTls has a shared secret, but %s admits everybody: use https".formatted(kind, url));
       }
