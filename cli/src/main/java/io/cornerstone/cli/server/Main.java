@@ -119,12 +119,24 @@ public final class Main {
         out.print(VersionText.get());
         return ExitCode.OK;
       }
-      config = ServerSettings.toConfig(values);
+      config = toConfig(values, err);
       LogSetup.apply(LogSetup.settings(values), out, err);
     } catch (BadUsageException e) {
       err.println("cornerstone-server: " + e.getMessage());
       return e.exitCode();
     }
     return new ProcessRun(err).run(config, values);
+  }
+
+  /** An ignored key of a file can be the cause of an error, and the log has not started yet. */
+  private static ServerConfig toConfig(FlagValues values, PrintStream err) {
+    try {
+      return ServerSettings.toConfig(values);
+    } catch (BadUsageException e) {
+      if (values.isFromFile()) {
+        values.warnings().forEach(line -> err.println("cornerstone-server: warning: " + line));
+      }
+      throw e;
+    }
   }
 }

@@ -8,10 +8,14 @@ import io.cornerstone.cli.flags.Flag;
 import io.cornerstone.cli.flags.FlagState;
 import io.cornerstone.cli.settings.ServerFlags;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class MainTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -34,6 +38,22 @@ class MainTest {
         .asString()
         .startsWith("Cornerstone Version: ");
     assertThat(err.toString(UTF_8)).isEmpty();
+  }
+
+  @Test
+  void aRefusedFileShowsTheKeyThatWasIgnored(@TempDir Path directory) throws IOException {
+    Path file =
+        Files.write(
+            directory.resolve("etcd.yml"),
+            List.of(
+                "listen-client-urls: https://127.0.0.1:0",
+                "client-transport-security: {auto-tls: false}",
+                "auto-tls: true"));
+    assertThat(run("--config-file=" + file)).isEqualTo(ExitCode.FAILED);
+    assertThat(err.toString(UTF_8).lines())
+        .satisfiesExactly(
+            warning -> assertThat(warning).contains("'auto-tls' (line 3) is ignored", "line 2"),
+            error -> assertThat(error).contains("must be provided"));
   }
 
   @Test
