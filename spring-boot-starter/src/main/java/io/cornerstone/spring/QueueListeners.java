@@ -12,7 +12,7 @@ public interface QueueListeners {
    * each with that timeout. If the application is not ready yet, they do not begin.
    *
    * <p>The wait includes calls that have outlasted an earlier pause, unless the caller is a queue
-   * listener or its error handler.
+   * listener, its error handler or its interceptor.
    */
   void pause(String queue);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.recipes.WorkInterceptor;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.testkit.namespace.TestNamespace;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -160,6 +162,72 @@ class ListenerPauseIT {
 
               Contexts.until(() -> calls.contains("paused"));
               assertThat(control.isPaused("q")).isTrue();
+              ends.release();
+            });
+  }
+
+  /** The interceptor belongs to a call of the queue that it pauses, or of another one. */
+  @ParameterizedTest
+  @CsvSource({"q, true", "q, false", "idle, true", "idle, false"})
+  void aPauseFromAnInterceptorWaitsNeitherForItsCallNorForAnEarlierOne(
+      String name, boolean isBefore) {
+    WorkInterceptor breaker =
+        work -> {
+          if (!isBefore) {
+            work.proceed();
+          }
+          if (work.name().equals(name)) {
+            pauseAndReport();
+          }
+          if (isBefore) {
+            work.proceed();
+          }
+        };
+    application("60s")
+        .withBean(Idle.class, Idle::new)
+        .withBean(WorkInterceptor.class, () -> breaker)
+        .run(
+            context -> {
+              if (name.equals("q")) {
+                listeners.complete(context.getBean(QueueListeners.class));
+                ends.release();
+              } else {
+                pauseBesideACall(context);
+              }
+              CoordinatedQueue<String> intercepted = other.queue(name, Codec.UTF8);
+
+              intercepted.put("\"item\"");
+
+              Contexts.until(() -> calls.contains("paused"));
+              QueueCounts empty = new QueueCounts(0, 0, 0, 0);
+              Contexts.until(() -> intercepted.async().counts().join().equals(empty));
+              assertThat(listeners.join().isPaused("q")).isTrue();
+              assertThat(calls).containsOnlyOnce("item");
+              ends.release();
+            });
+  }
+
+  class Idle {
+    @QueueListener("idle")
+    public void receive(String item) {
+      calls.add(item);
+    }
+  }
+
+  @Test
+  void aPauseFromAHandlerThatIsNoListenerWaitsForTheCall(CapturedOutput log) {
+    application("300ms")
+        .run(
+            context -> {
+              pauseBesideACall(context);
+              CoordinatedQueue<String> plain =
+                  context.getBean(Coordinator.class).queue("plain", Codec.UTF8);
+              plain.onItem(1, item -> pauseAndReport());
+
+              plain.put("item");
+
+              Contexts.until(() -> calls.contains("paused"));
+              assertThat(log).contains("has not ended within");
               ends.release();
             });
   }

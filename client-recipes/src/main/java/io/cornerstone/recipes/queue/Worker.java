@@ -189,7 +189,9 @@ public final class Worker<T> implements AutoCloseable {
     }
 
     private CompletableFuture<?> run(Runnable takeNext) {
-      return tasks.start(task, item, this::handle).thenCompose(end -> settle(end, takeNext));
+      return lanes
+          .startHandler(tasks, this, this::handle)
+          .thenCompose(end -> settle(end, takeNext));
     }
 
     private void handle() throws Exception {

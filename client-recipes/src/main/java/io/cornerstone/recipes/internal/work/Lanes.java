@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
@@ -182,6 +183,17 @@ public final class Lanes<I> {
           lanes.forEach(Lane::stopWaiting);
         });
     return allEnded;
+  }
+
+  /** As {@link Tasks#start}, for the handler of an item. It runs in the context of the series. */
+  public CompletableFuture<WorkEnd> startHandler(Tasks tasks, Handling handling, Task.Code code) {
+    Supplier<WorkEnd> run =
+        () -> {
+          try (Registration unused = WorkContext.current().with(series).enter()) {
+            return handling.task().runUnder(handling.item(), code);
+          }
+        };
+    return tasks.startHandler(handling.task(), run);
   }
 
   public long notEnded() {

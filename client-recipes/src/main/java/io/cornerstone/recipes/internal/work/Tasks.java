@@ -64,6 +64,11 @@ public final class Tasks implements Executor {
     return submit(threads, ownsThreads, task, () -> task.runUnder(hold, code));
   }
 
+  /** Gives a thread to the handler of a lane. */
+  CompletableFuture<WorkEnd> startHandler(Task task, Supplier<WorkEnd> run) {
+    return submit(threads, ownsThreads, task, run);
+  }
+
   /**
    * Runs work that cleans up after a hold, also during the shutdown. Such work is never repeated,
    * so it runs on the callback executor if it gets no thread.

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.internal.work;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.recipes.internal.context.WorkContext;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class WorkerSeries {
+  private final boolean isOfListener;
+
   @GuardedBy("this")
   private int free;
 
@@ -30,7 +33,22 @@ public final class WorkerSeries {
   }
 
   public WorkerSeries(int concurrency) {
+    this(concurrency, false);
+  }
+
+  private WorkerSeries(int concurrency, boolean isOfListener) {
     this.free = concurrency;
+    this.isOfListener = isOfListener;
+  }
+
+  /** Creates the series of a queue listener of the Spring starter. */
+  public static WorkerSeries ofListener(int concurrency) {
+    return new WorkerSeries(concurrency, true);
+  }
+
+  /** Whether the caller is a part of a call of any listener. Its interceptors are such parts. */
+  public static boolean isCallerListener() {
+    return WorkContext.current().all(WorkerSeries.class).stream().anyMatch(one -> one.isOfListener);
   }
 
   /** Returns the lanes of the workers that have not ended, whether they are closed or not. */

@@ -6,7 +6,6 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.coordinator.internal.Lifecycle;
-import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.work.Lanes;
 import io.cornerstone.recipes.internal.work.WorkerSeries;
@@ -49,7 +48,7 @@ final class ListenerWorkers
     this.options = options;
     this.concurrency = concurrency;
     this.handler = handler;
-    this.series = new WorkerSeries(concurrency);
+    this.series = WorkerSeries.ofListener(concurrency);
   }
 
   @Override
@@ -67,9 +66,7 @@ final class ListenerWorkers
 
   @Override
   public List<Op> handle(Delivery<Object> item) throws Exception {
-    try (Registration unused = WorkContext.current().with(this).enter()) {
-      return handler.handle(item);
-    }
+    return handler.handle(item);
   }
 
   /**
@@ -78,9 +75,8 @@ final class ListenerWorkers
    */
   Registration withEarlierWorkers(Registration current) {
     List<Lanes<?>> unfinished = series.unfinished();
-    // A listener or an error handler would wait for itself, or for a call that waits for it.
-    boolean isCallerListener = WorkContext.current().innermost(ListenerWorkers.class) != null;
-    if (unfinished.isEmpty() || isCallerListener) {
+    // A call of a listener would wait for itself, or for a call that waits for it.
+    if (unfinished.isEmpty() || WorkerSeries.isCallerListener()) {
       return current;
     }
     Coordinator coordinator = beans.getBean(Coordinator.class);
