@@ -81,11 +81,15 @@ public final class Worker<T> implements AutoCloseable {
     this.attempts = queue.spec().attempts();
     this.timeout = queue.spec().options().timeout();
     WorkerTakes takes = new WorkerTakes(attempts, false);
+    WorkerSeries series =
+        handler instanceof WorkerSeries.Member member
+            ? member.series()
+            : new WorkerSeries(concurrency);
     HungHandlers hung =
         new HungHandlers(
             queue.sessions(),
             queue.spec().layout(),
-            concurrency,
+            series,
             timeout.isPresent(),
             () -> queue.counts().thenApply(QueueCounts::waiting));
     this.lanes =
@@ -93,9 +97,7 @@ public final class Worker<T> implements AutoCloseable {
             queue.sessions(),
             concurrency,
             queue.spec().options().prefetch(),
-            handler instanceof WorkerSeries.Member member
-                ? member.series()
-                : new WorkerSeries(concurrency),
+            series,
             () -> queue.takeFor(takes),
             item -> new Handling((TakenItem<T>) item),
             hung,

@@ -2,14 +2,20 @@ package io.cornerstone.recipes.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.Client;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.work.WorkerSeries;
+import io.cornerstone.recipes.recovery.CapturedLog;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workers of a series share their concurrency, and take no item for which they have no room. */
 class WorkerSeriesTest {
@@ -90,6 +96,60 @@ class WorkerSeriesTest {
 
           start(rig);
           assertThat(calls).hasSize(CONCURRENCY);
+        });
+  }
+
+  /** A handler that never returns. */
+  private record Hanging(WorkerSeries series, Client client)
+      implements Worker.Handler<String>, WorkerSeries.Member {
+    @Override
+    public List<Op> handle(Delivery<String> item) throws InterruptedException {
+      Deadline.never(client).await(new CompletableFuture<>());
+      return List.of();
+    }
+  }
+
+  private Worker<String> startHanging(QueueRig rig) {
+    Worker<String> worker = Worker.start(rig.queue, CONCURRENCY, new Hanging(series, rig.client));
+    rig.settle();
+    return worker;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, CONCURRENCY})
+  void oneWarningComesIfAllHandlersHangWhicheverWorkerHasThem(int ofEarlierWorker) {
+    run(
+        rig -> {
+          try (CapturedLog log = new CapturedLog()) {
+            put(rig, ofEarlierWorker);
+            startHanging(rig).closeAsync();
+            startHanging(rig);
+            put(rig, CONCURRENCY - ofEarlierWorker + 3);
+
+            rig.world.advance(Duration.ofMinutes(5));
+
+            assertThat(log.lines("may hang")).singleElement().asString().contains("waiting=3");
+          }
+        });
+  }
+
+  @Test
+  void noWarningComesWhileTheBacklogMovesBesideAHandlerOfAnEarlierWorker() {
+    run(
+        rig -> {
+          try (CapturedLog log = new CapturedLog()) {
+            put(rig, 1);
+            startHanging(rig).closeAsync();
+            put(rig, 20);
+            start(rig);
+
+            for (int i = 0; i < 10; i++) {
+              rig.world.advance(Duration.ofSeconds(20));
+              calls.remove().run();
+            }
+
+            assertThat(log.lines("may hang")).isEmpty();
+          }
         });
   }
 }

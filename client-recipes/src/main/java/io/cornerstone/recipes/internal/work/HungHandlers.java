@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +34,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Without a timeout, a long run may be healthy. So it is only logged, and only if other work
  * waits for it. One timer checks all handlers of the worker, so a short run starts no timer.
+ * Handlers of earlier workers of the series use up the same concurrency, so they count too. Only
+ * the newest worker with a handler then sees that none is free, so the warning comes once.
  */
 public final class HungHandlers implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(HungHandlers.class);
@@ -49,7 +52,7 @@ public final class HungHandlers implements Registration {
   private final QueueKeys layout;
   private final Client client;
   private final Environment environment;
-  private final int concurrency;
+  private final WorkerSeries series;
   private final boolean hasTimeout;
   private final Supplier<CompletableFuture<Long>> countWaiting;
   private final Slot timer = new Slot();
@@ -91,14 +94,14 @@ public final class HungHandlers implements Registration {
   public HungHandlers(
       SessionKeeper sessions,
       QueueKeys layout,
-      int concurrency,
+      WorkerSeries series,
       boolean hasTimeout,
       Supplier<CompletableFuture<Long>> countWaiting) {
     this.sessions = sessions;
     this.layout = layout;
     this.client = sessions.client();
     this.environment = Environment.of(client);
-    this.concurrency = concurrency;
+    this.series = series;
     this.hasTimeout = hasTimeout;
     this.countWaiting = countWaiting;
   }
@@ -164,19 +167,21 @@ public final class HungHandlers implements Registration {
   }
 
   private void check() {
-    List<Run> longRuns;
     synchronized (this) {
       isChecking = !running.isEmpty();
       if (!isChecking) {
         return;
       }
-      longRuns = running.stream().filter(run -> run.age().compareTo(LONG_RUN) >= 0).toList();
     }
+    Stream<HungHandlers> earlier =
+        series.unfinished().stream().map(Lanes::hung).takeWhile(other -> other != this);
+    List<Run> longRuns =
+        Stream.concat(earlier, Stream.of(this)).flatMap(one -> one.longRuns().stream()).toList();
     Optional<Run> recurring =
         longRuns.stream().filter(run -> run.delaysNextRun.test(LONG_RUN)).findFirst();
     if (recurring.isPresent()) {
       warn(recurring.get(), "the next run of its timer is overdue");
-    } else if (longRuns.size() < concurrency) {
+    } else if (longRuns.size() < series.concurrency()) {
       checkAfter(LONG_RUN);
     } else {
       var unused =
@@ -185,6 +190,10 @@ public final class HungHandlers implements Registration {
               .whenComplete(
                   (waiting, failure) -> counted(longRuns.get(0), failure == null ? waiting : 0));
     }
+  }
+
+  private synchronized List<Run> longRuns() {
+    return running.stream().filter(run -> run.age().compareTo(LONG_RUN) >= 0).toList();
   }
 
   private void counted(Run oldest, long waiting) {

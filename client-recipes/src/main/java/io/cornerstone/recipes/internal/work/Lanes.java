@@ -200,6 +200,10 @@ public final class Lanes<I> {
     return lanes.stream().filter(lane -> !lane.ended.isDone()).count();
   }
 
+  HungHandlers hung() {
+    return hung;
+  }
+
   private Load load() {
     return new Load(handlers, running, waiting.size(), active, window, prefetch);
   }

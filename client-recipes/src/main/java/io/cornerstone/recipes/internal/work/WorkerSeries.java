@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 public final class WorkerSeries {
+  private final int concurrency;
   private final boolean isOfListener;
 
   @GuardedBy("this")
@@ -37,6 +38,7 @@ public final class WorkerSeries {
   }
 
   private WorkerSeries(int concurrency, boolean isOfListener) {
+    this.concurrency = concurrency;
     this.free = concurrency;
     this.isOfListener = isOfListener;
   }
@@ -51,7 +53,11 @@ public final class WorkerSeries {
     return WorkContext.current().all(WorkerSeries.class).stream().anyMatch(one -> one.isOfListener);
   }
 
-  /** Returns the lanes of the workers that have not ended, whether they are closed or not. */
+  int concurrency() {
+    return concurrency;
+  }
+
+  /** Returns the lanes of the workers that have not ended, closed or not, in the order of start. */
   public synchronized List<Lanes<?>> unfinished() {
     return List.copyOf(unfinished);
   }

@@ -22,6 +22,7 @@ import io.cornerstone.recipes.internal.work.QueueHold;
 import io.cornerstone.recipes.internal.work.Task;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
+import io.cornerstone.recipes.internal.work.WorkerSeries;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.PermanentFailureException;
@@ -77,7 +78,7 @@ public final class InOrderConsumer<T> {
         new HungHandlers(
             context.sessions(),
             new QueueKeys(name),
-            1,
+            new WorkerSeries(1),
             options.timeout().isPresent(),
             () -> queue.counts().thenApply(QueueCounts::waiting))) {
       awaitPredecessor();

@@ -79,11 +79,12 @@ public final class TimerWorker {
         new WorkQueue<>(
             context.sessions(), keys.queueName(), codec, ENDLESS.withPrefetch(options.prefetch()));
     this.clocks = new ClockMarks(context.sessions(), keys, options.backoffMax());
+    WorkerSeries series = new WorkerSeries(concurrency);
     HungHandlers hung =
         new HungHandlers(
             context.sessions(),
             keys.queue(),
-            concurrency,
+            series,
             options.timeout().isPresent(),
             () -> queue.counts().thenApply(QueueCounts::waiting));
     this.lanes =
@@ -91,7 +92,7 @@ public final class TimerWorker {
             context.sessions(),
             concurrency,
             options.prefetch(),
-            new WorkerSeries(concurrency),
+            series,
             queue::take,
             Handling::new,
             hung,
