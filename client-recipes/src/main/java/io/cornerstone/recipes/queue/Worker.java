@@ -118,7 +118,9 @@ public final class Worker<T> implements AutoCloseable {
    *
    * @param concurrency the maximum number of items that are handled at the same time; from 1 to a
    *     million
-   * @param executor runs the handler
+   * @param executor runs the handler. With a {@linkplain QueueOptions#withPrefetch prefetch}, an
+   *     item that it rejects right after the end of another handler is offered again before it
+   *     fails: for at most a second, and not beyond the timeout or the close of the worker
    */
   public static <T> Worker<T> start(
       WorkQueue<T> queue, int concurrency, Executor executor, Handler<T> handler) {

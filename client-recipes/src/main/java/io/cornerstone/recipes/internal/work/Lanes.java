@@ -56,6 +56,7 @@ public final class Lanes<I> {
   private final CompletableFuture<Void> allEnded;
   private final Environment environment;
   private final int prefetch;
+  private final HandlerOffers offers;
 
   // Only steps use these. The numbers are those of LaneRule.Load.
   private final Queue<Lane> waiting = new ArrayDeque<>();
@@ -143,6 +144,7 @@ public final class Lanes<I> {
     this.prefetch = prefetch;
     this.steps = new SerialExecutor(environment);
     this.series = series;
+    this.offers = new HandlerOffers(environment, () -> prefetch > 0 && !isClosed);
     this.lanes = Stream.generate(Lane::new).limit((long) count + prefetch).toList();
     this.allEnded =
         ParkingFuture.allOf(
@@ -193,7 +195,7 @@ public final class Lanes<I> {
             return handling.task().runUnder(handling.item(), code);
           }
         };
-    return tasks.startHandler(handling.task(), run);
+    return tasks.startHandler(handling.task(), run, offers);
   }
 
   public long notEnded() {

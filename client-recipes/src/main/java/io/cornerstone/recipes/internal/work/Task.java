@@ -87,6 +87,10 @@ public final class Task {
     return id;
   }
 
+  Optional<Duration> timeout() {
+    return timeout;
+  }
+
   /** Interrupts the work, or keeps it from beginning. A call from the work itself has no effect. */
   public void stop() {
     if (!isOfCaller()) {

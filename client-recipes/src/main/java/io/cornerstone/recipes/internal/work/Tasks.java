@@ -65,8 +65,20 @@ public final class Tasks implements Executor {
   }
 
   /** Gives a thread to the handler of a lane. */
-  CompletableFuture<WorkEnd> startHandler(Task task, Supplier<WorkEnd> run) {
-    return submit(threads, ownsThreads, task, run);
+  CompletableFuture<WorkEnd> startHandler(Task task, Supplier<WorkEnd> run, HandlerOffers offers) {
+    CompletableFuture<WorkEnd> ended = new ParkingFuture<>();
+    Runnable handler =
+        () -> {
+          WorkEnd end = runOnThread(ownsThreads, task, run);
+          offers.onHandlerEnded();
+          ended.complete(end);
+        };
+    offers.offer(
+        threads,
+        handler,
+        task.timeout(),
+        noThread -> ended.complete(task.failWithoutWork(noThread)));
+    return ended;
   }
 
   /**

@@ -175,8 +175,8 @@ public final class TimerWorker {
         return bury(claimed);
       }
       Attempt run = new Attempt(timer.key(), claimed.payload(), scheduledAt, attempt, item());
-      return tasks
-          .start(task, item(), () -> handler.handle(run))
+      return lanes
+          .startHandler(tasks, this, () -> handler.handle(run))
           .thenCompose(end -> ended(claimed, end, takeNext));
     }
 
