@@ -11,6 +11,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedConfig;
 import io.cornerstone.recipes.CoordinatedService;
 import io.cornerstone.testkit.simulation.Simulation;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -442,6 +443,35 @@ class LastValueSimulationTest {
           scene.site.pass(1);
           assertThatThrownBy(scene::lookUp).isInstanceOf(EtcdException.class);
           assertThat(second.get()).isEqualTo(9);
+        });
+  }
+
+  /** Each copy decodes its own value, which stays reachable for as long as that copy does. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNewCopyFreesTheEarlierOne(boolean isInvalidAtSecondLookup) {
+    Codec<List<Long>> boxed =
+        Codec.of(list -> DECIMAL.encode(list.get(0)), bytes -> List.of(DECIMAL.decode(bytes)));
+    run(
+        scene -> {
+          scene.put("8");
+          var ofEarlier =
+              new WeakReference<>(scene.app.coordinator.config(NAME, boxed, List.of()).get());
+          System.gc();
+          assertThat(ofEarlier.get()).containsExactly(8L);
+
+          if (isInvalidAtSecondLookup) {
+            scene.put("bad");
+          }
+          CoordinatedConfig<List<Long>> later =
+              scene.app.coordinator.config(NAME, boxed, List.of());
+          assertThat(later.get()).containsExactly(8L);
+          scene.put("9");
+          scene.site.pass(60);
+          System.gc();
+
+          assertThat(ofEarlier.get()).isNull();
+          assertThat(later.get()).containsExactly(9L);
         });
   }
 }
