@@ -8,11 +8,11 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.config.LiveConfig;
+import io.cornerstone.recipes.config.internal.ConfigAccess;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.Follower;
 import io.cornerstone.recipes.coordinator.internal.LiveCopy;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
-import io.cornerstone.recipes.internal.plumbing.WithEarlierCopy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -90,8 +90,7 @@ public final class CoordinatedConfig<T> implements Supplier<T> {
       implements LiveCopy.Source<LiveConfig<T>, T> {
     @Override
     public LiveConfig<T> open(@Nullable LiveConfig<T> earlier) {
-      Codec<T> own = earlier == null ? codec : new WithEarlierCopy<>(codec, earlier);
-      return LiveConfig.openWithDefault(client, key, own, defaultValue);
+      return ConfigAccess.get().open(client, key, codec, defaultValue, earlier);
     }
 
     @Override

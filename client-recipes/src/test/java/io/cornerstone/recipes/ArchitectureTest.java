@@ -10,6 +10,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.cornerstone.client.fake.AndroidGuava;
+import io.cornerstone.recipes.config.LiveConfig;
+import io.cornerstone.recipes.config.internal.ConfigAccess;
 import io.cornerstone.recipes.internal.contention.KeptKey;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.queue.ItemFailure;
@@ -40,7 +42,7 @@ class ArchitectureTest {
           "internal\\.(plumbing|watch|layout|context|meters|commit)",
           "session|internal\\.shared",
           "internal\\.(contention|barrier|thread|work)",
-          "lock|election|queue.*|discovery|group|config|pubsub|sync|grpc|observe\\..*",
+          "lock|election|queue.*|discovery|group|config.*|pubsub|sync|grpc|observe\\..*",
           "coordinator\\.internal.*");
 
   /** Public classes cannot move: the first is a recipe, and the second only a stored value. */
@@ -67,6 +69,8 @@ class ArchitectureTest {
         .beFreeOfCycles()
         .ignoreDependency(EphemeralKey.class, KeptKey.class)
         .ignoreDependency(FailureFormat.class, ItemFailure.class)
+        // An accessor names the public types of the package that implements it.
+        .ignoreDependency(ConfigAccess.class, LiveConfig.class)
         .check(CLASSES);
   }
 

@@ -16,10 +16,10 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.recipes.config.internal.ConfigAccess;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
 import io.cornerstone.recipes.internal.plumbing.Slot;
-import io.cornerstone.recipes.internal.plumbing.WithEarlierCopy;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +60,23 @@ import org.slf4j.LoggerFactory;
 public final class LiveConfig<T> implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveConfig.class);
 
+  static {
+    ConfigAccess.register(
+        new ConfigAccess() {
+          @Override
+          public <V> LiveConfig<V> open(
+              Client client,
+              String name,
+              Codec<V> codec,
+              V defaultValue,
+              @Nullable LiveConfig<V> earlier) {
+            LiveConfig<V> config = new LiveConfig<>(client, name, codec, null, defaultValue);
+            config.lastValid = earlier == null ? null : earlier.lastValid;
+            return config.start(client);
+          }
+        });
+  }
+
   private final Bytes key;
   private final Codec<T> codec;
   private final @Nullable Path lastGood;
@@ -81,14 +98,7 @@ public final class LiveConfig<T> implements AutoCloseable {
       @Nullable Path lastGood,
       @Nullable T defaultValue) {
     this.key = Bytes.of(Arguments.requireName(name));
-    if (codec instanceof WithEarlierCopy<T> with) {
-      @SuppressWarnings("unchecked")
-      LiveConfig<T> earlier = (LiveConfig<T>) with.earlier();
-      this.lastValid = earlier.lastValid;
-      this.codec = with.codec(); // Without the wrapper, or each copy would keep all earlier ones.
-    } else {
-      this.codec = requireNonNull(codec, "codec");
-    }
+    this.codec = requireNonNull(codec, "codec");
     this.listeners =
         new ChangeListeners<>(
             requireNonNull(client, "client").callbackExecutor(), LOG, "the configuration " + name);

@@ -1,0 +1,41 @@
+package io.cornerstone.recipes.config.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.config.LiveConfig;
+import java.lang.invoke.MethodHandles;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens a {@link LiveConfig} with an argument that its public API lacks. That class registers the
+ * implementation when it is initialized.
+ */
+public abstract class ConfigAccess {
+  private static volatile @Nullable ConfigAccess instance;
+
+  /** Called once, by {@link LiveConfig}. */
+  public static void register(ConfigAccess access) {
+    instance = access;
+  }
+
+  /** Returns the implementation, also if no configuration has been opened yet. */
+  public static ConfigAccess get() {
+    try {
+      MethodHandles.lookup().ensureInitialized(LiveConfig.class);
+    } catch (IllegalAccessException e) {
+      throw new LinkageError("LiveConfig is not public", e);
+    }
+    return requireNonNull(instance);
+  }
+
+  /**
+   * As {@link LiveConfig#openWithDefault}.
+   *
+   * @param earlier has the last valid value, which stands in if the first one that is read is
+   *     invalid. The new copy keeps no reference to the earlier one
+   */
+  public abstract <T> LiveConfig<T> open(
+      Client client, String name, Codec<T> codec, T defaultValue, @Nullable LiveConfig<T> earlier);
+}
