@@ -5,17 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.config.internal.ConfigAccess;
+import io.cornerstone.recipes.queue.WorkQueue;
+import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.testkit.simulation.Simulation;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Instant;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An accessor works whichever class is initialized first: it, or the one that implements it. */
 class AccessorsTest {
   @ParameterizedTest
-  @ValueSource(classes = {ConfigAccess.class, LiveConfig.class})
+  @ValueSource(classes = {ConfigAccess.class, LiveConfig.class, QueueAccess.class, WorkQueue.class})
   void theRecipesWorkAfterThisClass(Class<?> first) throws ReflectiveOperationException {
     ClassLoader fresh = new FreshRecipes();
 
@@ -35,6 +39,12 @@ class AccessorsTest {
           world -> {
             Coordinator coordinator = Coordinator.of(world.cluster(1).newClient());
             assertThat(coordinator.config("config", Codec.DECIMAL, 4L).get()).isEqualTo(4);
+
+            CompletableFuture<String> due = new CompletableFuture<>();
+            CoordinatedTimers<String> timers = coordinator.timers("timers", Codec.UTF8);
+            timers.onDue(1, timer -> due.complete(timer.payload()));
+            timers.set("key", Schedule.at(Instant.EPOCH.plusSeconds(1)), "timer");
+            assertThat(world.await(due)).isEqualTo("timer");
           });
     }
   }

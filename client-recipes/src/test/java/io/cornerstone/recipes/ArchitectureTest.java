@@ -1,5 +1,7 @@
 package io.cornerstone.recipes;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +17,7 @@ import io.cornerstone.recipes.config.internal.ConfigAccess;
 import io.cornerstone.recipes.internal.contention.KeptKey;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.queue.ItemFailure;
+import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.session.EphemeralKey;
 import java.lang.ref.ReferenceQueue;
 import java.util.List;
@@ -71,6 +74,7 @@ class ArchitectureTest {
         .ignoreDependency(FailureFormat.class, ItemFailure.class)
         // An accessor names the public types of the package that implements it.
         .ignoreDependency(ConfigAccess.class, LiveConfig.class)
+        .ignoreDependency(equivalentTo(QueueAccess.class), resideInAPackage(ROOT + "queue"))
         .check(CLASSES);
   }
 

@@ -18,6 +18,7 @@ import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.internal.work.PutTracer;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
+import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.Collection;
@@ -78,6 +79,17 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the type of the payloads
  */
 public final class WorkQueue<T> implements AutoCloseable {
+  static {
+    QueueAccess.register(
+        new QueueAccess() {
+          @Override
+          protected <V> CompletableFuture<Delivery<V>> takeFrom(
+              WorkQueue<V> queue, WorkerTakes takes) {
+            return queue.takeFor(takes);
+          }
+        });
+  }
+
   private final SessionKeeper sessions;
   private final QueueSpec<T> spec;
   private final SharedStates states;
@@ -252,10 +264,6 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Delivery<T>> take() {
-    Optional<WorkerTakes> worker = WorkerTakes.attachedTo(spec.codec());
-    if (worker.isPresent()) {
-      return takeFor(worker.get());
-    }
     beginUse();
     return takers.during(open -> open.take(new ParkingFuture<>()));
   }

@@ -25,7 +25,8 @@
  *    in batches. With a prefetch, LaneRule lets further lanes take items ahead, and SharedAcks puts
  *    several acknowledgements into one request.
  *
- * The ranges of step 2 are in the package internal.scan, and step 4 is in internal.line.
+ * The ranges of step 2 are in the package internal.scan, and step 4 is in internal.line. The
+ * workers of the coordinator pass their own arguments through internal.QueueAccess.
  *
  * HungHandlers logs handlers that hang, and writes a StuckMark for one that outlasts its timeout.
  * DueItems finds the delayed items whose time has come, and FrontItems the ages of the ready ones.

@@ -29,6 +29,7 @@ import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
+import io.cornerstone.recipes.queue.internal.QueueAccess;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -73,7 +74,7 @@ public final class InOrderConsumer<T> {
               .formatted(name));
     }
     WorkerTakes takes = new WorkerTakes(attempts, true);
-    WorkQueue<T> queue = new WorkQueue<>(context.sessions(), name, takes.attachTo(codec), options);
+    WorkQueue<T> queue = new WorkQueue<>(context.sessions(), name, codec, options);
     try (HungHandlers hung =
         new HungHandlers(
             context.sessions(),
@@ -84,7 +85,7 @@ public final class InOrderConsumer<T> {
       awaitPredecessor();
       while (true) {
         context.lifecycle().requireOpen();
-        settle(context.waits().await(queue.take()), hung);
+        settle(context.waits().await(QueueAccess.take(queue, takes)), hung);
       }
     } finally {
       Blocking.awaitEnd(context.client(), queue.closeAsync());

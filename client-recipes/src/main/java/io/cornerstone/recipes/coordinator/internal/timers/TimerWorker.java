@@ -29,6 +29,7 @@ import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
+import io.cornerstone.recipes.queue.internal.QueueAccess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -74,10 +75,13 @@ public final class TimerWorker {
     this.attempts = Attempts.upTo(options.deliveriesMax(), PermanentFailureException.class);
     this.handler = handler;
     this.tasks = context.runner().tasks();
-    Codec<Bytes> codec = new WorkerTakes(attempts, false).attachTo(Codec.BYTES);
+    WorkerTakes takes = new WorkerTakes(attempts, false);
     this.queue =
         new WorkQueue<>(
-            context.sessions(), keys.queueName(), codec, ENDLESS.withPrefetch(options.prefetch()));
+            context.sessions(),
+            keys.queueName(),
+            Codec.BYTES,
+            ENDLESS.withPrefetch(options.prefetch()));
     this.clocks = new ClockMarks(context.sessions(), keys, options.backoffMax());
     WorkerSeries series = new WorkerSeries(concurrency);
     HungHandlers hung =
@@ -93,7 +97,7 @@ public final class TimerWorker {
             concurrency,
             options.prefetch(),
             series,
-            queue::take,
+            () -> QueueAccess.take(queue, takes),
             Handling::new,
             hung,
             LOG);

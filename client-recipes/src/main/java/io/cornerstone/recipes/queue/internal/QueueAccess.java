@@ -1,0 +1,30 @@
+package io.cornerstone.recipes.queue.internal;
+
+import static java.util.Objects.requireNonNull;
+
+import io.cornerstone.recipes.internal.work.WorkerTakes;
+import io.cornerstone.recipes.queue.Delivery;
+import io.cornerstone.recipes.queue.WorkQueue;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Uses a {@link WorkQueue} with arguments that its public API lacks. That class registers the
+ * implementation when it is initialized, so before any caller can have a queue to pass.
+ */
+public abstract class QueueAccess {
+  private static volatile @Nullable QueueAccess instance;
+
+  /** Called once, by {@link WorkQueue}. */
+  public static void register(QueueAccess access) {
+    instance = access;
+  }
+
+  /** As {@link WorkQueue#take()}, by the rules of a worker. */
+  public static <T> CompletableFuture<Delivery<T>> take(WorkQueue<T> queue, WorkerTakes takes) {
+    return requireNonNull(instance).takeFrom(queue, takes);
+  }
+
+  protected abstract <T> CompletableFuture<Delivery<T>> takeFrom(
+      WorkQueue<T> queue, WorkerTakes takes);
+}
