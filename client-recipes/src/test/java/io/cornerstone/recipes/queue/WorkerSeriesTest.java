@@ -2,16 +2,17 @@ package io.cornerstone.recipes.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.client.Client;
-import io.cornerstone.client.txn.Op;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.work.WorkerSeries;
+import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,14 +27,6 @@ class WorkerSeriesTest {
   /** The handlers that have an item. Each lasts until the test runs it. */
   private final Queue<Runnable> calls = new ArrayDeque<>();
 
-  private record Handler(WorkerSeries series)
-      implements Worker.Handler<String>, WorkerSeries.Member {
-    @Override
-    public List<Op> handle(Delivery<String> item) {
-      return List.of();
-    }
-  }
-
   /** Each seed begins with a new series. */
   private void run(Consumer<QueueRig> test) {
     QueueRig.run(
@@ -45,7 +38,8 @@ class WorkerSeriesTest {
   }
 
   private Worker<String> start(QueueRig rig) {
-    Worker<String> worker = Worker.start(rig.queue, CONCURRENCY, calls::add, new Handler(series));
+    Worker<String> worker =
+        QueueAccess.startWorker(rig.queue, series, calls::add, item -> List.of());
     rig.settle();
     return worker;
   }
@@ -99,18 +93,15 @@ class WorkerSeriesTest {
         });
   }
 
-  /** A handler that never returns. */
-  private record Hanging(WorkerSeries series, Client client)
-      implements Worker.Handler<String>, WorkerSeries.Member {
-    @Override
-    public List<Op> handle(Delivery<String> item) throws InterruptedException {
-      Deadline.never(client).await(new CompletableFuture<>());
-      return List.of();
-    }
-  }
-
+  /** Starts a worker whose handlers never return. */
   private Worker<String> startHanging(QueueRig rig) {
-    Worker<String> worker = Worker.start(rig.queue, CONCURRENCY, new Hanging(series, rig.client));
+    Worker.Handler<String> hanging =
+        item -> {
+          Deadline.never(rig.client).await(new CompletableFuture<>());
+          return List.of();
+        };
+    Executor threads = Environment.of(rig.client).threads("handler");
+    Worker<String> worker = QueueAccess.startWorker(rig.queue, series, threads, hanging);
     rig.settle();
     return worker;
   }

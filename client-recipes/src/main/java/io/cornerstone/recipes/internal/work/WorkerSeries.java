@@ -28,11 +28,6 @@ public final class WorkerSeries {
   @GuardedBy("this")
   private final Set<Lanes<?>> unfinished = new LinkedHashSet<>();
 
-  /** A handler whose workers form a series. The public API of a queue has no such parameter. */
-  public interface Member {
-    WorkerSeries series();
-  }
-
   public WorkerSeries(int concurrency) {
     this(concurrency, false);
   }
@@ -53,7 +48,7 @@ public final class WorkerSeries {
     return WorkContext.current().all(WorkerSeries.class).stream().anyMatch(one -> one.isOfListener);
   }
 
-  int concurrency() {
+  public int concurrency() {
     return concurrency;
   }
 

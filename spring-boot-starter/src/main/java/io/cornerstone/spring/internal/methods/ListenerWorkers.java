@@ -2,14 +2,13 @@ package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.coordinator.internal.Lifecycle;
+import io.cornerstone.recipes.coordinator.internal.ListenerAccess;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.work.Lanes;
 import io.cornerstone.recipes.internal.work.WorkerSeries;
-import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.Worker;
 import java.time.Duration;
@@ -23,15 +22,13 @@ import org.springframework.beans.factory.BeanFactory;
  * Starts the workers of one queue listener. A pause closes a worker, and a resume starts the next
  * one. A call can outlast its pause, so the workers share the listener's concurrency. Thread-safe.
  */
-final class ListenerWorkers
-    implements Supplier<Registration>, Worker.Handler<Object>, WorkerSeries.Member {
+final class ListenerWorkers implements Supplier<Registration> {
   private static final Logger LOG = LoggerFactory.getLogger(ListenerWorkers.class);
 
   private final BeanFactory beans;
   private final String queue;
   private final Codec<Object> codec;
   private final QueueOptions options;
-  private final int concurrency;
   private final Worker.Handler<Object> handler;
   private final WorkerSeries series;
 
@@ -46,27 +43,14 @@ final class ListenerWorkers
     this.queue = queue;
     this.codec = codec;
     this.options = options;
-    this.concurrency = concurrency;
     this.handler = handler;
     this.series = WorkerSeries.ofListener(concurrency);
   }
 
   @Override
   public Registration get() {
-    return beans
-        .getBean(Coordinator.class)
-        .queue(queue, codec, options)
-        .startWorker(concurrency, this);
-  }
-
-  @Override
-  public WorkerSeries series() {
-    return series;
-  }
-
-  @Override
-  public List<Op> handle(Delivery<Object> item) throws Exception {
-    return handler.handle(item);
+    Coordinator coordinator = beans.getBean(Coordinator.class);
+    return ListenerAccess.startWorker(coordinator.queue(queue, codec, options), series, handler);
   }
 
   /**
