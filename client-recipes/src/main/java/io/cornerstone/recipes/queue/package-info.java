@@ -23,7 +23,8 @@
  *    one transaction, its Settlement: with the handler's writes, or as a GiveBack, which returns the
  *    item to the queue or makes it a dead letter, and stores its error. Replay returns dead letters
  *    in batches. With a prefetch, LaneRule lets further lanes take items ahead, and SharedAcks puts
- *    several acknowledgements into one request.
+ *    several acknowledgements into one request. HandlerOffers repeats an offer that the executor
+ *    rejects right after the end of another handler.
  *
  * The ranges of step 2 are in the package internal.scan, and step 4 is in internal.line. The
  * workers of the coordinator pass their own arguments through internal.QueueAccess.
