@@ -153,7 +153,8 @@ public final class ClientNetwork {
     if (exact != null) {
       return exact;
     }
-    final long max = random.nextInt(200) == 0 ? RARE_DELAY_NANOS_MAX : DELAY_NANOS_MAX;
+    final boolean isSlow = random.nextInt(200) == 0 && events.hasRareDelays();
+    final long max = isSlow ? RARE_DELAY_NANOS_MAX : DELAY_NANOS_MAX;
     return random.nextLong(DELAY_NANOS_MIN, max);
   }
 

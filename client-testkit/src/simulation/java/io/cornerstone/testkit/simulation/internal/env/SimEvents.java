@@ -21,6 +21,7 @@ public final class SimEvents {
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private long nowNanos;
   private long count;
+  private boolean hasRareDelays = true;
 
   /** The true time, which no member can read. */
   public long now() {
@@ -30,6 +31,16 @@ public final class SimEvents {
   /** The number of events scheduled so far. */
   public long count() {
     return count;
+  }
+
+  /** Whether a few syncs and messages take hundreds of milliseconds. They do at first. */
+  public boolean hasRareDelays() {
+    return hasRareDelays;
+  }
+
+  /** Gives all further syncs and messages their usual, short times. */
+  public void endRareDelays() {
+    hasRareDelays = false;
   }
 
   public void after(long nanos, Runnable action) {

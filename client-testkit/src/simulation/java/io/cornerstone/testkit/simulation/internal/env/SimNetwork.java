@@ -178,7 +178,8 @@ public final class SimNetwork {
   /** Delivers after a delay if the connection is still up; otherwise runs {@code lost}. */
   private void deliver(long from, long to, Runnable action, Runnable lost) {
     final Link link = link(from, to);
-    final long max = random.nextInt(200) == 0 ? RARE_DELAY_NANOS_MAX : DELAY_NANOS_MAX;
+    final boolean isSlow = random.nextInt(200) == 0 && events.hasRareDelays();
+    final long max = isSlow ? RARE_DELAY_NANOS_MAX : DELAY_NANOS_MAX;
     link.lastNanos = Math.max(link.lastNanos, events.now() + random.nextLong(100_000, max));
     arrive(link, from, to, link.lastNanos, action, lost);
   }

@@ -109,7 +109,8 @@ public final class SimScheduler implements Scheduler {
     if (syncing == null || !(isRunning("disk") || isRunning("sync"))) {
       return;
     }
-    final long max = random.nextInt(100) == 0 ? SLOW_SYNC_NANOS_MAX : SYNC_NANOS_MAX;
+    final boolean isSlow = random.nextInt(100) == 0 && events.hasRareDelays();
+    final long max = isSlow ? SLOW_SYNC_NANOS_MAX : SYNC_NANOS_MAX;
     running = null;
     events.runUntil(events.now() + random.nextLong(max));
     running = syncing;
