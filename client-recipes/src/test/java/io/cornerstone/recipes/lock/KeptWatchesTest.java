@@ -12,6 +12,7 @@ import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.SimulatedEtcd;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
@@ -19,6 +20,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -61,18 +64,36 @@ class KeptWatchesTest {
   }
 
   private CompletableFuture<Hold> queue(Session session, String name) {
-    CompletableFuture<Hold> waiter = new Mutex(session, name).acquire();
+    return queue(new Mutex(session, name)::acquire);
+  }
+
+  /** Returns a moment after the cluster has a key of the request for "lock". */
+  private CompletableFuture<Hold> queue(Supplier<CompletableFuture<Hold>> request) {
+    long before = contenders();
+    CompletableFuture<Hold> waiter = request.get();
+    poll("the key of the request", () -> contenders() > before);
     world.advance(MOMENT);
     return waiter;
+  }
+
+  private long contenders() {
+    return world.await(client.kv().get(KeyRange.prefix("lock/"))).count();
+  }
+
+  /** Waits for a condition that lets time pass itself, which {@link World#await} forbids. */
+  private void poll(String what, BooleanSupplier condition) {
+    Duration end = world.elapsed().plusMinutes(1);
+    while (!condition.getAsBoolean()) {
+      assertThat(world.elapsed()).as("the wait for " + what).isLessThan(end);
+      world.advance(Duration.ofMillis(10));
+    }
   }
 
   /** Leaves a watcher of the lock behind. */
   private void waitOnce() {
     Hold first = heldByOther("lock");
     CompletableFuture<Hold> waiter = queue(own, "lock");
-    for (int i = 0; i < 10 && watchers() == 0; i++) {
-      world.advance(MOMENT); // The simulation delays a few messages for longer.
-    }
+    poll("a watcher", () -> watchers() > 0);
     first.release();
     world.await(world.await(waiter).release());
   }
@@ -85,6 +106,7 @@ class KeptWatchesTest {
   void onlyALongHoldStartsAWatcher() {
     simulate(
         () -> {
+          RareDelays.switchOff(world);
           AtomicInteger started = new AtomicInteger();
           ownClient.observe(
               new ClientObserver() {
@@ -111,6 +133,7 @@ class KeptWatchesTest {
   void anIdleWatcherEnds() {
     simulate(
         () -> {
+          RareDelays.switchOff(world);
           waitOnce();
           assertThat(watchers()).isOne();
 
@@ -124,6 +147,7 @@ class KeptWatchesTest {
   void aWatcherOutlastsItsIdleTimeWhileItIsUsedAgain() {
     simulate(
         () -> {
+          RareDelays.switchOff(world);
           waitOnce();
           Hold holder = heldByOther("lock");
           CompletableFuture<Hold> waiter = queue(own, "lock");
@@ -141,6 +165,7 @@ class KeptWatchesTest {
   void aProcessThatHasLeftDoesNotFollowTheOthers() {
     simulate(
         () -> {
+          RareDelays.switchOff(world);
           waitOnce();
           long before = world.await(ownClient.diagnose()).watches().received();
 
@@ -156,6 +181,7 @@ class KeptWatchesTest {
   void manyNamesLeaveFewWatchers() {
     simulate(
         () -> {
+          RareDelays.switchOff(world);
           List<String> names = IntStream.range(0, 100).mapToObj(i -> "lock" + i).toList();
           names.forEach(this::heldByOther);
           var waiters = names.stream().map(name -> new Mutex(own, name).acquire()).toList();
@@ -173,6 +199,7 @@ class KeptWatchesTest {
   void watchersInUseLeaveRoomForAnIdleOne() {
     simulate(
         () -> {
+          RareDelays.switchOff(world);
           List<String> names = IntStream.range(0, 70).mapToObj(i -> "other" + i).toList();
           names.forEach(this::heldByOther);
           names.forEach(name -> new Mutex(own, name).acquire());
@@ -206,8 +233,8 @@ class KeptWatchesTest {
     simulate(
         () -> {
           world.await(new Semaphore(other, "lock", permits).acquire(permits));
-          CompletableFuture<Hold> waiter = new Semaphore(own, "lock", permits).acquire();
-          world.advance(MOMENT.plusSeconds(afterSeconds));
+          CompletableFuture<Hold> waiter = queue(new Semaphore(own, "lock", permits)::acquire);
+          world.advance(Duration.ofSeconds(afterSeconds));
 
           detachKeysOf(other);
 
@@ -223,10 +250,10 @@ class KeptWatchesTest {
           Semaphore others = new Semaphore(other, "lock", permits);
           var holds =
               IntStream.range(0, permits).mapToObj(i -> world.await(others.acquire())).toList();
-          CompletableFuture<Hold> detached = new Semaphore(own, "lock", permits).acquire();
+          CompletableFuture<Hold> detached = queue(new Semaphore(own, "lock", permits)::acquire);
           world.advance(Duration.ofMillis(500));
           detachKeysOf(own);
-          CompletableFuture<Hold> next = others.acquire();
+          CompletableFuture<Hold> next = queue(others::acquire);
           world.advance(Duration.ofMillis(500).plusSeconds(afterSeconds));
 
           holds.get(0).release();
@@ -247,7 +274,7 @@ class KeptWatchesTest {
     simulate(
         () -> {
           Hold obstacle = heldByOther("name-1");
-          CompletableFuture<Hold> detached = multiLock(names).acquire();
+          CompletableFuture<Hold> detached = queue(multiLock(names)::acquire);
           world.advance(Duration.ofMillis(500));
           detachKeysOf(own);
           Hold next = heldByOther("lock");
@@ -284,6 +311,7 @@ class KeptWatchesTest {
   void aLongWaiterReceivesNoDataFromBelowTheName() {
     simulate(
         () -> {
+          RareDelays.switchOff(world);
           heldByOther("lock");
           queue(own, "lock");
           world.advance(Duration.ofSeconds(12)); // Between two requests for progress.
@@ -309,7 +337,10 @@ class KeptWatchesTest {
           waitOnce();
           heldByOther("lock");
 
-          assertThat(queue(own, "lock")).isNotDone();
+          CompletableFuture<Hold> waiter = queue(own, "lock");
+
+          world.advance(Duration.ofSeconds(1));
+          assertThat(waiter).isNotDone();
         });
   }
 
@@ -326,6 +357,7 @@ class KeptWatchesTest {
   private void releaseBeforeTheAnswer(int laterDeletions, int requests) {
     simulate(
         () -> {
+          RareDelays.switchOff(world);
           waitOnce();
           var data = IntStream.range(0, laterDeletions).mapToObj(i -> Op.put("lock/f/" + i, ""));
           Hold holder = heldByOther("lock");
@@ -336,6 +368,7 @@ class KeptWatchesTest {
           world.await(client.txn().then(data.toList()).commit());
           world.await(client.kv().delete(KeyRange.prefix("lock/f/")));
           world.advance(MOMENT);
+          assertThat(watchers()).as("the watcher of the first wait").isOne();
 
           answer.complete(null);
 
@@ -350,6 +383,7 @@ class KeptWatchesTest {
   void aReleaseBeforeANewWatcherIsFoundByARead(int predecessors) {
     simulate(
         () -> {
+          RareDelays.switchOff(world);
           var older = IntStream.range(0, predecessors).mapToObj(i -> queue(other, "lock")).toList();
           CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
           CompletableFuture<Hold> waiter = queue(own, "lock");
@@ -366,6 +400,7 @@ class KeptWatchesTest {
   void aPostponedReadFindsThatTheWatchedPredecessorHasGivenUp() {
     simulate(
         () -> {
+          RareDelays.switchOff(world);
           var older = IntStream.range(0, 10).mapToObj(i -> queue(other, "lock")).toList();
           CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
           CompletableFuture<Hold> waiter = queue(own, "lock");

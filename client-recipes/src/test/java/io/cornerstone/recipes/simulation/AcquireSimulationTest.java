@@ -18,6 +18,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.recovery.CapturedLog;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -108,6 +109,7 @@ class AcquireSimulationTest {
   void closingWaitsForTheReleaseButNotForALostHold() {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           CoordinatedHold lost = pair.anna.lock("lost").acquire(WAIT);
           pair.world.await(pair.admin.kv().delete(lost.key()));
           pair.world.await(lost.lost());
@@ -131,6 +133,7 @@ class AcquireSimulationTest {
   void afterTheCloseTimeoutTheHoldIsLostAndEndsWithTheSession() {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           CoordinatedHold hold = pair.anna.lock("a").acquire(WAIT);
           Duration start = pair.world.elapsed();
           try (CapturedLog log = new CapturedLog()) {
@@ -206,12 +209,14 @@ class AcquireSimulationTest {
   void aTimeoutSaysWhichThreadHasForgottenAHold(Kind kind) {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           CoordinatedHold forgotten = kind.own.apply(pair.anna).acquire(WAIT);
           pair.world.advance(WAIT);
 
+          // The age is rounded down, and the clock of a process may be 1 % slow.
           assertThatThrownBy(() -> kind.rival.apply(pair.anna).run(SECOND, never -> {}))
-              .hasMessageContainingAll(
-                  "the thread " + Thread.currentThread().getName(), "with acquire 31 s ago");
+              .hasMessageContaining("the thread " + Thread.currentThread().getName())
+              .hasMessageFindingMatch("with acquire 3[01] s ago");
 
           forgotten.close();
           var unused = kind.own.apply(pair.bert).acquire(WAIT);

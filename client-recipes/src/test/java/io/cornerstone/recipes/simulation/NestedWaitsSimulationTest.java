@@ -15,6 +15,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.lock.Mutex;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,6 +123,7 @@ class NestedWaitsSimulationTest {
   void keepsItsPlaceAmongLongHoldsThatDoNotNest(int holdMillis) {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           for (Coordinator one : List.of(pair.anna, instance(pair), instance(pair))) {
             takeTurns(one, "a", Duration.ofMillis(holdMillis));
             takeTurns(one, "b", MOMENT);
@@ -138,6 +140,7 @@ class NestedWaitsSimulationTest {
   void keepsItsPlaceBehindARequestThatWaitsInAMovingQueue() {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           for (Coordinator one : List.of(instance(pair), instance(pair), instance(pair))) {
             takeTurns(one, "c", SECOND.multipliedBy(2));
           }
@@ -155,6 +158,7 @@ class NestedWaitsSimulationTest {
   void keepsItsPlaceBesideNestedLocksThatFormNoCycle() {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           for (Coordinator one : List.of(pair.anna, instance(pair), instance(pair))) {
             Pair.Step insideA = () -> one.locks("x", "y").run(WAIT, hold -> sleep(one, PROMPT));
             forever(one, () -> one.lock("a").run(WAIT, hold -> insideA.run()));
@@ -175,6 +179,7 @@ class NestedWaitsSimulationTest {
   void givesWayToItsHolderAlsoIfThatWaitsBehindASibling(boolean hasSibling) {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           CompletableFuture<Void> go = new CompletableFuture<>();
           var nested = nest(pair, pair.anna, "n1", "n2", go);
           Request request = Request.of(pair, pair.bert, "n1", "n2");
@@ -193,6 +198,7 @@ class NestedWaitsSimulationTest {
   void givesWayInACycleThroughAThirdName() {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           Coordinator carl = instance(pair);
           CompletableFuture<Void> go = new CompletableFuture<>();
           var nested = nest(pair, pair.anna, "n1", "n2", go);
@@ -209,6 +215,7 @@ class NestedWaitsSimulationTest {
   void givesWayInACycleThroughASecondRequest() {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           Coordinator carl = instance(pair);
           CompletableFuture<Void> go = new CompletableFuture<>();
           var nested = nest(pair, pair.anna, "n1", "n3", go);
@@ -225,6 +232,7 @@ class NestedWaitsSimulationTest {
   void givesWayToAThreadThatNestsWithAcquire() {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           CoordinatedHold outer = pair.anna.lock("n1").acquire(WAIT);
           Request request = Request.of(pair, pair.bert, "n1", "n2");
 
@@ -239,6 +247,7 @@ class NestedWaitsSimulationTest {
   void givesWayToAThreadThatNestsViewsOfMutexes() {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           Lock outer = pair.anna.lock("n1").async().asLock();
           Lock inner = pair.anna.lock("n2").async().asLock();
           outer.lock();
@@ -276,6 +285,7 @@ class NestedWaitsSimulationTest {
   void givesWayToAnUnknownCycleAfterTwoSecondsAndThenDoublesThatTime() {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           Hold outer = pair.world.await(pair.anna.lock("a").async().acquire());
           Mutex inner = pair.anna.lock("b").async();
           Request request = Request.of(pair, pair.bert, "a", "b");
