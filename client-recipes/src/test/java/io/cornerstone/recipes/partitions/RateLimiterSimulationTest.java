@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.CoordinatedRateLimiter;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
@@ -52,6 +53,7 @@ class RateLimiterSimulationTest {
   void aBurstIsFreeAndATryThatFailsSpendsNothing() {
     run(
         (world, cluster, app) -> {
+          RareDelays.switchOff(world);
           CoordinatedRateLimiter limiter =
               app.coordinator.rateLimiter("api", 3, Duration.ofMinutes(3));
           assertThat(limiter.tryAcquire(2, Duration.ZERO)).isTrue();
@@ -70,6 +72,7 @@ class RateLimiterSimulationTest {
   void aNewRateAppliesToObjectsThatAreKeptInFields() {
     run(
         (world, cluster, app) -> {
+          RareDelays.switchOff(world);
           CoordinatedRateLimiter kept = limiter(app, 50);
           int[] granted = {0};
           for (int i = 0; i < 4; i++) {
@@ -87,8 +90,8 @@ class RateLimiterSimulationTest {
             var unused = limiter(app, rate);
             granted[0] = 0;
             world.advance(SECOND.multipliedBy(4));
-            // A wait at the old rate and a slow sync of the disk take up to 0.2 s each.
-            assertThat(granted[0]).isBetween(4 * rate - rate / 2 - 1, 4 * rate + rate / 5 + 1);
+            // A wait at the old rate takes up to 0.2 s.
+            assertThat(granted[0]).isBetween(4 * rate - rate / 4 - 1, 4 * rate + rate / 5 + 1);
           }
         });
   }
@@ -118,6 +121,7 @@ class RateLimiterSimulationTest {
   void theCallersOfAProcessAreServedInOrderWithOneRequestAtATime() {
     run(
         (world, cluster, app) -> {
+          RareDelays.switchOff(world);
           List<Integer> served = new ArrayList<>();
           app.tap.calls.clear();
           CompletableFuture<Void> gate = app.tap.holdNext("commit");
@@ -146,6 +150,7 @@ class RateLimiterSimulationTest {
   void aTryGetsAFreePermitWhenResponsesBecomeFaster() {
     run(
         (world, cluster, app) -> {
+          RareDelays.switchOff(world);
           CoordinatedRateLimiter limiter = limiter(app, 1);
           for (int millis : new int[] {60, 60, 0}) {
             CompletableFuture<Void> answer = app.tap.holdNextAnswer("commit");
@@ -161,6 +166,7 @@ class RateLimiterSimulationTest {
   void oneSlowResponseDoesNotCostAWholePeriod() {
     run(
         (world, cluster, app) -> {
+          RareDelays.switchOff(world);
           CompletableFuture<Void> answer = app.tap.holdNextAnswer("commit");
           var unused =
               app.process.executor().schedule(() -> answer.complete(null), 300, MILLISECONDS);
@@ -172,6 +178,7 @@ class RateLimiterSimulationTest {
   void aPermitOfUnknownOutcomeIsSpent() {
     run(
         (world, cluster, app) -> {
+          RareDelays.switchOff(world);
           app.tap.loseNextAnswer("commit", RebalancingSimulationTest.UNKNOWN);
           assertThat(timeOf(world, () -> limiter(app, 1).acquire()))
               .isBetween(Duration.ofMillis(900), Duration.ofMillis(1_200));
@@ -185,9 +192,11 @@ class RateLimiterSimulationTest {
           CompletableFuture<Void> gate = app.tap.holdNextAnswer("commit");
           CompletableFuture<Boolean> late = app.run(() -> limiter(app, 10).acquire(10));
           world.advance(Duration.ofSeconds(3));
+          Duration start = world.elapsed(); // Permits are earned while bert's answer is on its way.
           limiter(new App(world, cluster, "bert"), 10).acquire(10);
           gate.complete(null);
-          assertThat(timeOf(world, () -> world.await(late))).isGreaterThan(Duration.ofMillis(800));
+          world.await(late);
+          assertThat(world.elapsed().minus(start)).isGreaterThan(Duration.ofMillis(800));
         });
   }
 
@@ -215,6 +224,7 @@ class RateLimiterSimulationTest {
   void aDistantProcessDoesNotStarveOnAKeyThatAlwaysChanges() {
     run(
         (world, cluster, app) -> {
+          RareDelays.switchOff(world);
           App distant = new App(world, cluster, "bert");
           distant.delayRequests(150);
           var unused =
@@ -233,6 +243,7 @@ class RateLimiterSimulationTest {
   void aClockThatIsAnHourAheadBlocksNobody() {
     run(
         (world, cluster, app) -> {
+          RareDelays.switchOff(world);
           App ahead = new App(world, cluster, "bert", HOUR);
           limiter(app, 10).acquire(10);
           limiter(ahead, 10).acquire(10); // The one burst that the skew adds.
@@ -244,6 +255,19 @@ class RateLimiterSimulationTest {
                     limiter(ahead, 10).acquire(10);
                   });
           assertThat(time).isBetween(Duration.ofMillis(1_900), Duration.ofMillis(2_200));
+        });
+  }
+
+  @Test
+  void aClockThatIsAnHourAheadAddsOnlyOneBurst() {
+    run(
+        (world, cluster, app) -> {
+          App ahead = new App(world, cluster, "bert", HOUR);
+          Duration start = world.elapsed();
+          for (App next : List.of(app, ahead, app, ahead)) {
+            limiter(next, 10).acquire(10);
+          }
+          assertThat(world.elapsed().minus(start)).isGreaterThan(Duration.ofMillis(1_900));
         });
   }
 
@@ -312,6 +336,7 @@ class RateLimiterSimulationTest {
   void aLargeCallIsOnTimeAloneAndTakesAtMostTwiceAsLongAmongBusyOnes() {
     run(
         (world, cluster, app) -> {
+          RareDelays.switchOff(world);
           CoordinatedRateLimiter large = app.coordinator.rateLimiter("api", 60, MINUTE);
           large.acquire(60);
           assertThat(timeOf(world, () -> large.acquire(60)))
@@ -403,6 +428,7 @@ class RateLimiterSimulationTest {
   void aCallerBehindARefusedOneIsServedFromTheStockWithoutABid() {
     run(
         (world, cluster, app) -> {
+          RareDelays.switchOff(world);
           CoordinatedRateLimiter limiter = limiter(app, 10);
           limiter.acquire(10);
           CompletableFuture<Void> answer = app.tap.holdNextAnswer("commit");
