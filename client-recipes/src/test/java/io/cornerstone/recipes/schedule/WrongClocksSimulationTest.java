@@ -43,8 +43,9 @@ class WrongClocksSimulationTest {
         });
   }
 
+  /** A second claim of the slow instance drops the position that its first one has replaced. */
   @Test
-  void aSlowClockMakesNoOtherInstanceRunATimeAgain() {
+  void oneClaimWithASlowClockMakesNoOtherInstanceRunATimeAgain() {
     Stage.run(
         stage -> {
           Schedule hourly = Stage.cron("@hourly");
@@ -54,7 +55,7 @@ class WrongClocksSimulationTest {
           stage.terminate(right);
           Instance slow = stage.start("slow", "01 08:59");
           slow.coordinator().schedule(JOB, hourly, stage::note);
-          stage.jumpTo("01 09:00");
+          stage.pass(65); // A jump would put the session at risk, and the claim might be repeated.
           stage.terminate(slow);
           stage.start("later", "01 10:05").coordinator().schedule(JOB, hourly, stage::note);
           stage.jumpTo("01 11:00");
