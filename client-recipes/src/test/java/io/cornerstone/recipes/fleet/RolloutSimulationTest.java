@@ -8,6 +8,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -69,6 +70,7 @@ class RolloutSimulationTest {
     Simulation.run(
         1,
         world -> {
+          RareDelays.switchOff(world);
           QueueFleet rig = new QueueFleet(world, false, 16);
           WorkQueue<String> queue =
               Coordinator.of(rig.fleet.start().client()).queue(Consumers.NAME, Codec.UTF8).async();

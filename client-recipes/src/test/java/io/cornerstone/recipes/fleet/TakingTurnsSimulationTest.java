@@ -8,6 +8,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.SimulatedEtcd;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.WorkQueue;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedBackup;
 import io.cornerstone.testkit.simulation.Simulation;
 import java.time.Duration;
@@ -24,9 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TakingTurnsSimulationTest {
   private static final int LANES = 16;
   private static final long LONG_MILLIS = 600_000;
-
-  /** The simulated disk needs up to 300 ms for a rare sync. */
-  private static final long SLOW_SYNCS_MILLIS = 600;
 
   /** The time for some round trips. */
   private static final long PROMPT_MILLIS = 50;
@@ -79,6 +77,7 @@ class TakingTurnsSimulationTest {
         isOfTimers,
         4,
         rig -> {
+          RareDelays.switchOff(rig.world);
           rig.add(size);
           rig.broken.add(broken);
           rig.putOneByOne(15);
@@ -93,6 +92,7 @@ class TakingTurnsSimulationTest {
         isOfTimers,
         4,
         rig -> {
+          RareDelays.switchOff(rig.world);
           rig.add(3);
           rig.broken.addAll(List.of(0, 1, 2));
           rig.fleet.setClocks(); // A clock that is ahead takes a repeated item out of turn.
@@ -112,6 +112,7 @@ class TakingTurnsSimulationTest {
         false,
         4,
         rig -> {
+          RareDelays.switchOff(rig.world);
           WorkQueue<String> queue =
               Coordinator.of(rig.fleet.start().client()).queue(Consumers.NAME, Codec.UTF8).async();
           List<CompletableFuture<Delivery<String>>> takes =
@@ -142,6 +143,7 @@ class TakingTurnsSimulationTest {
         false,
         LANES,
         rig -> {
+          RareDelays.switchOff(rig.world);
           rig.add(3);
           rig.end(dead, "die");
           rig.workMillis = LONG_MILLIS;
@@ -159,6 +161,7 @@ class TakingTurnsSimulationTest {
         false,
         128,
         rig -> {
+          RareDelays.switchOff(rig.world);
           rig.add(size);
           rig.end(dead, "die");
           rig.workMillis = LONG_MILLIS;
@@ -180,13 +183,18 @@ class TakingTurnsSimulationTest {
         false,
         1,
         rig -> {
-          putAfterTheDeathOfAProcess(rig, consumers);
-          assertThat(rig.longestWait()).isBetween(900L, 1_000 + SLOW_SYNCS_MILLIS);
-          List<Long> waits = List.copyOf(rig.waits.values());
+          RareDelays.switchOff(rig.world);
+          putUntilADeadProcessHasLeftTheLine(rig, consumers);
+          // The clock of a consumer may be 1 % fast.
+          assertThat(rig.longestWait()).isBetween(990L, 1_000 + PROMPT_MILLIS);
           int evictions = (consumers + 15) / 16; // Each removes up to 16 keys.
-          assertThat(waits).filteredOn(wait -> wait >= PATIENCE_MILLIS).hasSize(evictions);
-          // One of these can meet a rare delay of the simulated network or disk.
-          assertThat(waits.subList(5, 10))
+          assertThat(rig.waits.values())
+              .filteredOn(wait -> wait >= PATIENCE_MILLIS)
+              .hasSize(evictions);
+
+          int earlier = rig.waits.size();
+          rig.putOneByOne(10);
+          assertThat(rig.waits.values().stream().skip(earlier))
               .allMatch(wait -> wait < PATIENCE_MILLIS)
               .filteredOn(wait -> wait >= PROMPT_MILLIS)
               .hasSizeLessThanOrEqualTo(1);
@@ -202,17 +210,25 @@ class TakingTurnsSimulationTest {
         world -> {
           SimulatedEtcd.only();
           QueueFleet rig = new QueueFleet(world, false, 1);
-          putAfterTheDeathOfAProcess(rig, consumers);
+          putUntilADeadProcessHasLeftTheLine(rig, consumers);
+          rig.putOneByOne(30);
           assertThat(rig.medianWait()).isLessThan(PROMPT_MILLIS);
         });
   }
 
-  private static void putAfterTheDeathOfAProcess(QueueFleet rig, int consumers) throws Exception {
+  /** A consumer that has just begun to watch takes a free item at once, and evicts no key. */
+  private static void putUntilADeadProcessHasLeftTheLine(QueueFleet rig, int consumers)
+      throws Exception {
     rig.addProcess(consumers);
+    rig.fleet.advance(1_000);
+    List<Bytes> dead = rig.line();
     rig.addProcess(16);
     rig.fleet.advance(1_000);
     rig.end(0, "die");
-    rig.putOneByOne(10);
+    for (int i = 0; i < 100 && !Collections.disjoint(rig.line(), dead); i++) {
+      rig.putOneByOne(1);
+    }
+    assertThat(rig.line()).doesNotContainAnyElementsOf(dead);
   }
 
   /** The delays cover each phase of the move that follows the second item. */
@@ -223,6 +239,7 @@ class TakingTurnsSimulationTest {
         false,
         4,
         rig -> {
+          RareDelays.switchOff(rig.world);
           WorkQueue<String> queue =
               Coordinator.of(rig.fleet.start().client()).queue(Consumers.NAME, Codec.UTF8).async();
           List<CompletableFuture<Delivery<String>>> takes =
@@ -280,6 +297,7 @@ class TakingTurnsSimulationTest {
   }
 
   private static void assertEachWorksAndHasOneKey(QueueFleet rig) throws InterruptedException {
+    RareDelays.switchOff(rig.world); // A slow claim would make others evict a live consumer.
     rig.workers.clear();
     rig.workMillis = LONG_MILLIS;
     rig.putOneByOne(9);

@@ -8,7 +8,9 @@ import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
+import io.cornerstone.recipes.SimulatedEtcd;
 import io.cornerstone.recipes.TappedClient;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.Traffic;
 import java.time.Duration;
@@ -25,6 +27,8 @@ class AckWatchSimulationTest {
     Simulation.run(
         1,
         world -> {
+          SimulatedEtcd.only(); // The requests are counted.
+          RareDelays.switchOff(world);
           Traffic traffic = new Traffic();
           TappedClient tapped =
               new TappedClient(traffic.connect(world, world.process("worker"), world.cluster(1)));
