@@ -251,7 +251,12 @@ class EtcdStorageIssuesTest {
             .orElseThrow();
     final long written = story.put(next, "k");
     final CompletableFuture<RangeResult> after = story.get(paused, "k");
-    assertThat(story.await(after).revision()).isGreaterThanOrEqualTo(written);
+    story.await("an answer", after::isDone);
+    if (after.isCompletedExceptionally()) { // The member had asked itself, as the leader.
+      assertThat(Scenario.refusalOf(after)).isEqualTo(EtcdError.LEADER_CHANGED);
+    } else {
+      assertThat(after.join().revision()).isGreaterThanOrEqualTo(written);
+    }
     assertThat(before).isDone();
     story.healAndAgree();
   }
