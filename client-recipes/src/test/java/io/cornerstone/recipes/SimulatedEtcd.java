@@ -41,11 +41,6 @@ public final class SimulatedEtcd implements Imitation.Setup {
     run().imitation.show(Set.of(differences));
   }
 
-  /** Returns the seed of the running scenario. */
-  public static long seed() {
-    return run().seed;
-  }
-
   /** Returns a revision that is at least as new as all that clients have been told so far. */
   public static long revisionSent() {
     return run().imitation.revisionSent();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.cornerstone.recipes.SimulatedEtcd;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.Traffic.Counts;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,8 +17,14 @@ class TurnCostTest {
   enum Load {
     SHORT_ITEMS(0),
 
-    /** About five are in progress. */
-    OVERLAPPING_ITEMS(200),
+    /**
+     * Four or five are in progress. Each ends midway between two puts. Otherwise the drift of the
+     * clocks would decide whether it ends before the next claim, and that changes the count.
+     */
+    OVERLAPPING_ITEMS(170),
+
+    /** The same for timers, which follow each other more slowly. */
+    OVERLAPPING_TIMERS(180),
 
     /** About thirty are in progress, so that reads begin behind them. */
     LONG_ITEMS(1_100),
@@ -36,16 +43,16 @@ class TurnCostTest {
       textBlock =
           """
           # timers, consumers, load, requests and watch requests for an item, with its put
-          false, 1,  OVERLAPPING_ITEMS, 5.0, 2
-          false, 3,  SHORT_ITEMS,       5.0, 0
-          false, 3,  OVERLAPPING_ITEMS, 6.6, 2
-          false, 3,  LONG_ITEMS,        6.8, 2
-          false, 3,  BURST,             4.3, 2
-          false, 40, OVERLAPPING_ITEMS, 7.6, 19
-          true,  1,  OVERLAPPING_ITEMS, 6.3, 2
-          true,  3,  SHORT_ITEMS,       6.1, 0
-          true,  3,  OVERLAPPING_ITEMS, 7.5, 2
-          true,  3,  BURST,             3.8, 2
+          false, 1,  OVERLAPPING_ITEMS,  5.0, 2
+          false, 3,  SHORT_ITEMS,        5.0, 0
+          false, 3,  OVERLAPPING_ITEMS,  6.0, 2
+          false, 3,  LONG_ITEMS,         7.0, 2
+          false, 3,  BURST,              4.8, 2
+          false, 40, OVERLAPPING_ITEMS,  7.5, 20
+          true,  1,  OVERLAPPING_TIMERS, 6.2, 2
+          true,  3,  SHORT_ITEMS,        6.2, 0
+          true,  3,  OVERLAPPING_TIMERS, 7.2, 2
+          true,  3,  BURST,              3.9, 2
           """)
   void anItemCosts(
       boolean isOfTimers, int consumers, Load load, double requests, double watchRequests) {
@@ -53,6 +60,7 @@ class TurnCostTest {
         1,
         world -> {
           SimulatedEtcd.only(); // The requests are counted.
+          RareDelays.switchOff(world); // Slow syncs change how many items overlap.
           QueueFleet rig = new QueueFleet(world, isOfTimers, load == Load.BURST ? 4 : 128);
           rig.add(consumers);
           rig.workMillis = load.workMillis;
@@ -67,12 +75,13 @@ class TurnCostTest {
           }
           Counts counts = rig.fleet.traffic.take().per(items);
           System.out.printf("timers: %-5s %3d %-18s %s%n", isOfTimers, consumers, load, counts);
-          // The table has the figures of seed 1. Slow syncs change how many items overlap.
-          Load dearer = isOfTimers ? Load.OVERLAPPING_ITEMS : Load.BURST;
-          double extra = SimulatedEtcd.seed() == 2 && consumers == 3 && load == dearer ? 0.4 : 0;
-          assertThat(counts.requests()).isCloseTo(requests + extra, within(0.3));
+          assertThat(counts.requests()).isCloseTo(requests, within(0.3));
+          // Setting a clock can put a session at risk, and its item then returns with a delay.
+          // In a large fleet, that makes each consumer replace its watcher of delayed items once.
+          double narrowing = consumers > 16 ? 2.0 * consumers / items : 0;
+          double margin = 0.3 + watchRequests / 10;
           assertThat(counts.watchRequests())
-              .isCloseTo(watchRequests, within(0.3 + watchRequests / 10));
+              .isBetween(watchRequests - margin, watchRequests + margin + narrowing);
         });
   }
 }
