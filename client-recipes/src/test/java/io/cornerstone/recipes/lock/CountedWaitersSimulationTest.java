@@ -53,9 +53,9 @@ class CountedWaitersSimulationTest {
 
   private record Request(int permits, CompletableFuture<Hold> result) {}
 
-  private static void run(int seed, Consumer<Scene> scenario) {
+  private static void run(int seeds, Consumer<Scene> scenario) {
     Simulation.run(
-        seed,
+        seeds,
         world -> {
           SimulatedCluster cluster = world.cluster(1);
           SimulatedProcess waiting = world.process("waiter");
@@ -153,7 +153,7 @@ class CountedWaitersSimulationTest {
 
   @Test
   void exactlyTheRequestsAtTheFrontAreAdmitted() {
-    for (int seed = 0; seed < 4; seed++) {
+    for (int seed = 1; seed < 4; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       run(seed, scene -> churn(scene, random));
     }

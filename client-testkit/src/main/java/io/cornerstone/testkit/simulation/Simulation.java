@@ -59,6 +59,7 @@ public final class Simulation {
    * Runs a scenario with a number of seeds, or those of the system property {@code
    * cornerstone.seed} or {@code cornerstone.seeds}.
    *
+   * @throws IllegalArgumentException if the chosen range has no seed
    * @throws SimulationFailure for the first seed that fails
    */
   public static void run(int seeds, Scenario scenario) {

@@ -3,7 +3,6 @@ package io.cornerstone.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,22 +13,13 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Dcornerstone.seeds=FROM-TO} runs other seeds; {@link SoakSimulationTest} runs for hours.
  */
 class ClusterSimulationTest {
-  /** The seeds of the long run, with which the planted bugs are found. */
-  static final String BUILD_SEEDS = "1-40";
+  /** The number of seeds in the long run, with which the planted bugs are found. */
+  private static final int LONG_SEEDS = 40;
 
   static final long FAULT_SECONDS = 60;
 
   static List<Long> seeds() {
-    return SimSeeds.chosenOr(6, seeds(BUILD_SEEDS).size());
-  }
-
-  static List<Long> seeds(String fromTo) {
-    final String[] range = fromTo.split("-", 2);
-    final List<Long> seeds = new ArrayList<>();
-    for (long seed = Long.parseLong(range[0]); seed <= Long.parseLong(range[1]); seed++) {
-      seeds.add(seed);
-    }
-    return seeds;
+    return SimSeeds.chosenOr(6, LONG_SEEDS);
   }
 
   @ParameterizedTest

@@ -42,8 +42,13 @@ public class WatchStreamSimulationTest {
   static LongStream seeds() {
     String many = System.getProperty("cornerstone.seeds", "1-" + BUILD_SEEDS);
     String[] range = System.getProperty("cornerstone.seed", many).split("(?<=\\d)-", 2);
-    return LongStream.rangeClosed(
-        Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]));
+    long first = Long.parseLong(range[0]);
+    long last = Long.parseLong(range[range.length - 1]);
+    if (last < first) {
+      throw new IllegalArgumentException(
+          "the range of seeds from " + first + " to " + last + " is empty");
+    }
+    return LongStream.rangeClosed(first, last);
   }
 
   @ParameterizedTest

@@ -10,6 +10,8 @@ public final class SimSeeds {
   /**
    * Returns the seed of {@code -Dcornerstone.seed=N}, or else the seeds of {@code
    * -Dcornerstone.seeds=FROM-TO}, or else the seeds from 1 to {@code count}.
+   *
+   * @throws IllegalArgumentException if that range is empty, since a test would pass without a run
    */
   public static List<Long> chosenOr(int count) {
     final String chosen =
@@ -18,6 +20,10 @@ public final class SimSeeds {
     final int dash = chosen.indexOf('-', 1); // A single seed may be negative.
     final long first = Long.parseLong(dash < 0 ? chosen : chosen.substring(0, dash));
     final long last = dash < 0 ? first : Long.parseLong(chosen.substring(dash + 1));
+    if (last < first) {
+      throw new IllegalArgumentException(
+          "the range of seeds from " + first + " to " + last + " is empty");
+    }
     return LongStream.rangeClosed(first, last).boxed().toList();
   }
 
