@@ -39,7 +39,7 @@ public final class FakeEnv implements Loop {
             () -> TimeUnit.NANOSECONDS.toMillis(wallNanos),
             this,
             tasks,
-            new Random(1),
+            new Random(TestSeeds.vary(1)),
             () -> 1);
     return new Transport(
         config,

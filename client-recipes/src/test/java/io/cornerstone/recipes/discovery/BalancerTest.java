@@ -3,6 +3,7 @@ package io.cornerstone.recipes.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.cornerstone.client.fake.TestSeeds;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -22,11 +23,13 @@ class BalancerTest {
 
   @Test
   void chancesFollowTheWeights() {
-    double[] shares = shares(Balancer.weighted(weight -> weight, new SplittableRandom(1)));
+    double[] shares =
+        shares(Balancer.weighted(weight -> weight, new SplittableRandom(TestSeeds.vary(1))));
     assertThat(shares[0]).isCloseTo(0.25, within(0.01));
     assertThat(shares[1]).isCloseTo(0.75, within(0.01));
     assertThat(shares[2] + shares[3]).isZero();
-    double[] equal = shares(Balancer.weighted(weight -> 0, new SplittableRandom(1)));
+    double[] equal =
+        shares(Balancer.weighted(weight -> 0, new SplittableRandom(TestSeeds.vary(1))));
     assertThat(equal[3]).isCloseTo(0.25, within(0.01));
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.session.Session;
@@ -154,7 +155,7 @@ class CountedWaitersSimulationTest {
   @Test
   void exactlyTheRequestsAtTheFrontAreAdmitted() {
     for (int seed = 1; seed < 4; seed++) {
-      SplittableRandom random = new SplittableRandom(seed);
+      SplittableRandom random = new SplittableRandom(TestSeeds.vary(seed));
       run(seed, scene -> churn(scene, random));
     }
   }

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import io.cornerstone.recipes.session.Session;
@@ -63,7 +64,7 @@ class ResizedSemaphoreSimulationTest {
           SimulatedCluster cluster = world.cluster(1);
           Session first = world.await(Session.open(cluster.newClient()));
           Session second = world.await(Session.open(cluster.newClient()));
-          SplittableRandom random = new SplittableRandom(low);
+          SplittableRandom random = new SplittableRandom(TestSeeds.vary(low));
           List<Request> queue = new ArrayList<>();
           for (int round = 0; round < 80; round++) {
             // The deployment begins after 20 rounds, and ends after 60.

@@ -3,6 +3,7 @@ package io.cornerstone.testkit.history;
 import static io.cornerstone.testkit.history.Verdicts.assertExplained;
 import static io.cornerstone.testkit.history.Verdicts.assertUnexplained;
 
+import io.cornerstone.client.fake.TestSeeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,13 +44,13 @@ class LongHistoryTest {
 
   @Test
   void isExplained() {
-    List<Call<Invocation>> calls = calls(new SplittableRandom(1));
+    List<Call<Invocation>> calls = calls(new SplittableRandom(TestSeeds.vary(1)));
     assertExplained(Linearizability.check(Registers.MODEL, calls, Duration.ofSeconds(60)));
   }
 
   @Test
   void oneStaleReadIsFound() {
-    List<Call<Invocation>> calls = new ArrayList<>(calls(new SplittableRandom(2)));
+    List<Call<Invocation>> calls = new ArrayList<>(calls(new SplittableRandom(TestSeeds.vary(2))));
     long now = 100L * OPERATIONS / 2;
     calls.add(new Call<>("p", Registers.write("y", "old"), now, now + 1, Outcome.DONE));
     calls.add(new Call<>("p", Registers.write("y", "new"), now + 2, now + 3, Outcome.DONE));

@@ -112,8 +112,8 @@ class RandomHistoryTest {
       Model<?, Invocation> reference,
       Function<SplittableRandom, Pair> operations) {
     int explained = 0;
-    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
-    for (int seed = firstSeed; seed < firstSeed + HISTORIES; seed++) {
+    final long firstSeed = Long.getLong("cornerstone.seed", 0);
+    for (long seed = firstSeed; seed < firstSeed + HISTORIES; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       List<Call<Invocation>> calls = new ArrayList<>();
       for (int left = 2 + random.nextInt(5); left > 0; left--) {

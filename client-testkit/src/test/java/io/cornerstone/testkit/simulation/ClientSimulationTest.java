@@ -3,6 +3,7 @@ package io.cornerstone.testkit.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
@@ -37,7 +38,7 @@ class ClientSimulationTest {
   private static List<String> trace(long seed) {
     List<String> lines = new ArrayList<>();
     new SeedRun(
-            seed,
+            TestSeeds.vary(seed),
             world -> {
               world.observe(lines::add);
               run(world);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.client.kv.GetResult;
 import java.time.Duration;
@@ -70,7 +71,7 @@ class SimulationTest {
   void anExceptionOfATaskFailsTheRunEvenIfNobodyWaits() {
     SimulationFailure failure =
         failure(
-            1,
+            TestSeeds.vary(1),
             world -> {
               world
                   .process("worker")
@@ -89,7 +90,7 @@ class SimulationTest {
   void aBlockingCallIsReportedWithItsStackTrace() {
     SimulationFailure failure =
         failure(
-            1,
+            TestSeeds.vary(1),
             world -> {
               Client client = world.cluster(1).newClient();
               var unused = client.kv().get("a").join();
@@ -105,7 +106,7 @@ class SimulationTest {
   void anotherThreadIsRefused() {
     SimulationFailure failure =
         failure(
-            1,
+            TestSeeds.vary(1),
             world -> {
               Client client = world.cluster(1).newClient();
               Thread other = new Thread(() -> client.close(), "other");
@@ -206,7 +207,7 @@ class SimulationTest {
   }
 
   private static void run(Simulation.Scenario scenario) {
-    new SeedRun(1, scenario).run();
+    Simulation.run(1, scenario);
   }
 
   private static SimulationFailure failure(long seed, Simulation.Scenario scenario) {

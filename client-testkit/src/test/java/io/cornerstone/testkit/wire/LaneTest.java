@@ -2,6 +2,7 @@ package io.cornerstone.testkit.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.testkit.cluster.Polling;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -37,7 +38,7 @@ class LaneTest {
   @Test
   void bytesThatFillTheBufferOfAHeldLaneArriveOnce() throws Exception {
     byte[] sent = new byte[5 << 20];
-    new Random(1).nextBytes(sent);
+    new Random(TestSeeds.vary(1)).nextBytes(sent);
     MemorySocket socket = new MemorySocket(sent);
     LanePump pump = new LanePump(lane, socket, socket);
     FutureTask<Boolean> copied =

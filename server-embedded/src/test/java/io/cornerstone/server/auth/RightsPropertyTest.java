@@ -40,8 +40,8 @@ class RightsPropertyTest {
 
   @Test
   void aRangeIsPermittedIfEveryKeyInItIs() {
-    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
-    for (int seed = firstSeed; seed < firstSeed + 3000; seed++) {
+    final long firstSeed = Long.getLong("cornerstone.seed", 0);
+    for (long seed = firstSeed; seed < firstSeed + 3000; seed++) {
       Random random = new Random(seed);
       List<Permission> permissions = new ArrayList<>();
       for (int i = random.nextInt(6); i >= 0; i--) {

@@ -2,6 +2,7 @@ package io.cornerstone.server.autopilot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -33,7 +34,7 @@ class BindingTest extends Instances {
   void aFounderOfTheLastReleaseRulesOutAnOrigin() {
     final Instance first = empty("a");
     empty("b");
-    new Instance("c", true, InstanceState.blank(new Random(3))).isLegacy = true;
+    new Instance("c", true, InstanceState.blank(new Random(TestSeeds.vary(3)))).isLegacy = true;
     pass(3);
     assertThat(first.state.cluster().exists()).isTrue();
     assertThat(first.state.cluster().origin()).isEqualTo(Origin.NONE);

@@ -2,6 +2,7 @@ package io.cornerstone.server.autopilot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -162,7 +163,8 @@ class CopiedDirectoryTest extends Instances {
 
   @Test
   void copiesOfAnEmptyDirectoryFormACluster() {
-    URLS.forEach(url -> new Instance(url, true, InstanceState.blank(new Random(5))));
+    URLS.forEach(
+        url -> new Instance(url, true, InstanceState.blank(new Random(TestSeeds.vary(5)))));
     pass(10);
     assertThat(clusters()).hasSize(1).doesNotContain(0L);
   }

@@ -1,5 +1,6 @@
 package io.cornerstone.server.autopilot;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.autopilot.Report.Condition;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ abstract class Instances {
 
   private final Deque<Runnable> calls = new ArrayDeque<>();
   private final List<Runnable> waiting = new ArrayList<>(); // For the news of a leader.
-  private final Random random = new Random(1);
+  private final Random random = new Random(TestSeeds.vary(1));
 
   final class Instance implements Effects {
     final Autopilot autopilot;

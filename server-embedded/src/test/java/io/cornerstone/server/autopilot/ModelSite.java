@@ -1,5 +1,6 @@
 package io.cornerstone.server.autopilot;
 
+import io.cornerstone.client.fake.TestSeeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,7 +35,7 @@ final class ModelSite {
 
   private record Event(long at, long number, Runnable action) {}
 
-  final Random random = new Random(1);
+  final Random random = new Random(TestSeeds.vary(1));
   long now;
 
   /** The time that a call takes in each direction. */

@@ -2,6 +2,7 @@ package io.cornerstone.server.autopilot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.autopilot.ModelSite.Link;
 import java.util.List;
 import java.util.Random;
@@ -169,7 +170,7 @@ class TwoClustersTest extends ModelClusters {
   @Test
   void ofClustersOfTheSameAgeExactlyOneGoesOn() {
     for (int seed = 0; seed < 12; seed++) {
-      new TwoClustersTest().meetAtTheSameAge(new Random(seed), seed);
+      new TwoClustersTest().meetAtTheSameAge(new Random(TestSeeds.vary(seed)), seed);
     }
   }
 

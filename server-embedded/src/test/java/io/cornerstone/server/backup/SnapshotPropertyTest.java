@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.AuthEnableRequest;
 import io.cornerstone.protocol.AuthUserAddRequest;
 import io.cornerstone.protocol.AuthUserChangePasswordRequest;
@@ -42,8 +43,8 @@ class SnapshotPropertyTest {
 
   @Test
   void importRestoresClientVisibleState() throws Exception {
-    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
-    for (int seed = firstSeed; seed < firstSeed + RUNS; seed++) {
+    final long firstSeed = Long.getLong("cornerstone.seed", 0);
+    for (long seed = firstSeed; seed < firstSeed + RUNS; seed++) {
       Random random = new Random(seed);
       HeapEngine engine = new HeapEngine();
       History history = new History(engine, random);
@@ -59,8 +60,8 @@ class SnapshotPropertyTest {
 
   @Test
   void segmentEngineAndHeapEngineExportTheSameContent() throws Exception {
-    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
-    for (int seed = firstSeed; seed < firstSeed + 8; seed++) {
+    final long firstSeed = Long.getLong("cornerstone.seed", 0);
+    for (long seed = firstSeed; seed < firstSeed + 8; seed++) {
       HeapEngine heap = new HeapEngine();
       new History(heap, new Random(seed)).run(200);
       Path directory = temp.resolve("store-" + seed);
@@ -77,7 +78,7 @@ class SnapshotPropertyTest {
   @Test
   void bumpedRevisionCompactsOldRevisions() throws Exception {
     HeapEngine engine = new HeapEngine();
-    History history = new History(engine, new Random(11));
+    History history = new History(engine, new Random(TestSeeds.vary(11)));
     history.run(150);
     long revision = history.applier().store().currentRevision();
     HeapEngine target = new HeapEngine();
@@ -163,10 +164,10 @@ class SnapshotPropertyTest {
   @Test
   void digestDetectsAFlippedBit() throws Exception {
     HeapEngine engine = new HeapEngine();
-    new History(engine, new Random(4)).run(100);
+    new History(engine, new Random(TestSeeds.vary(4))).run(100);
     Path file = save(engine);
     byte[] content = Files.readAllBytes(file);
-    Random random = new Random(1);
+    Random random = new Random(TestSeeds.vary(1));
     for (int i = 0; i < 50; i++) {
       byte[] damaged = content.clone();
       damaged[random.nextInt(damaged.length)] ^= (byte) (1 << random.nextInt(8));
@@ -180,7 +181,7 @@ class SnapshotPropertyTest {
   @Test
   void fileWithoutDigestNeedsSkippedHashCheck() throws Exception {
     HeapEngine engine = new HeapEngine();
-    History history = new History(engine, new Random(6));
+    History history = new History(engine, new Random(TestSeeds.vary(6)));
     history.run(100);
     Path file = temp.resolve("copy.db");
     Files.write(file, database(engine));

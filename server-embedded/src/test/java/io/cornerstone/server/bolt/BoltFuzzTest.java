@@ -2,6 +2,7 @@ package io.cornerstone.server.bolt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -23,11 +24,13 @@ class BoltFuzzTest {
   @Test
   void damagedFilesAreReadOrRejected() {
     int refused = 0;
-    byte[][] sound = {small(), PageBytes.write(BoltPropertyTest.random(new Random(3)))};
-    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
-    for (int seed = firstSeed; seed < firstSeed + INPUTS; seed++) {
+    byte[][] sound = {
+      small(), PageBytes.write(BoltPropertyTest.random(new Random(TestSeeds.vary(3))))
+    };
+    final long firstSeed = Long.getLong("cornerstone.seed", 0);
+    for (long seed = firstSeed; seed < firstSeed + INPUTS; seed++) {
       Random random = new Random(seed);
-      byte[] content = damaged(sound[seed % sound.length], random);
+      byte[] content = damaged(sound[Math.floorMod(seed, sound.length)], random);
       if (!isRead(content, seed)) {
         refused++;
       }
@@ -35,7 +38,7 @@ class BoltFuzzTest {
     assertThat(refused).as("rejected files").isBetween(INPUTS / 4, INPUTS - 1);
   }
 
-  private static boolean isRead(byte[] content, int seed) {
+  private static boolean isRead(byte[] content, long seed) {
     try {
       BoltReader reader = BoltReader.open("f", PageBytes.file(content), content.length);
       for (String bucket : reader.buckets()) {

@@ -2,6 +2,7 @@ package io.cornerstone.server.bolt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.NavigableMap;
@@ -15,8 +16,8 @@ class BoltPropertyTest {
 
   @Test
   void randomBucketsRoundTrip() throws IOException {
-    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
-    for (int seed = firstSeed; seed < firstSeed + RUNS; seed++) {
+    final long firstSeed = Long.getLong("cornerstone.seed", 0);
+    for (long seed = firstSeed; seed < firstSeed + RUNS; seed++) {
       NavigableMap<String, NavigableMap<byte[], byte[]>> buckets = random(new Random(seed));
       byte[] content = PageBytes.write(buckets);
       BoltReader reader = BoltReader.open("f", PageBytes.file(content), content.length);
@@ -47,7 +48,7 @@ class BoltPropertyTest {
 
   @Test
   void toleratesOneDamagedMetaPage() throws IOException {
-    byte[] content = PageBytes.write(random(new Random(5)));
+    byte[] content = PageBytes.write(random(new Random(TestSeeds.vary(5))));
     for (int meta = 0; meta < 2; meta++) {
       byte[] damaged = content.clone();
       damaged[meta * PageFormat.PAGE_BYTES + PageFormat.HEADER_BYTES + 20] ^= 1;
@@ -57,7 +58,7 @@ class BoltPropertyTest {
   }
 
   private static void assertSame(
-      int seed, NavigableMap<byte[], byte[]> found, NavigableMap<byte[], byte[]> expected) {
+      long seed, NavigableMap<byte[], byte[]> found, NavigableMap<byte[], byte[]> expected) {
     assertThat(found).as("seed %d", seed).hasSameSizeAs(expected);
     found.forEach(
         (key, value) -> assertThat(value).as("seed %d", seed).isEqualTo(expected.get(key)));

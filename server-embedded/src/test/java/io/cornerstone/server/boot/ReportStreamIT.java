@@ -3,6 +3,7 @@ package io.cornerstone.server.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.autopilot.Fitness;
 import io.cornerstone.server.autopilot.InstanceState;
@@ -162,7 +163,7 @@ class ReportStreamIT {
   private static Report report(long news) {
     return new Report(
         new Profile(1, "a", "http://a:1", 3, true, "", Location.UNKNOWN, true),
-        InstanceState.blank(new Random(1)),
+        InstanceState.blank(new Random(TestSeeds.vary(1))),
         Report.Condition.IDLE,
         false,
         List.of(),

@@ -2,6 +2,7 @@ package io.cornerstone.server.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.raft.ClusterConfig;
 import io.cornerstone.server.raft.HardState;
@@ -27,7 +28,7 @@ class FirstElectionTest {
             state,
             List.of()),
         0,
-        new Random(1),
+        new Random(TestSeeds.vary(1)),
         Tracer.NONE);
   }
 

@@ -3,6 +3,7 @@ package io.cornerstone.server.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.env.FailStop;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.member.MemberSeams;
@@ -96,7 +97,9 @@ class LogWriterTest {
     write("a", null, entries(1, 1), List.of());
     diskThread.runAll();
     assertThat(writer.waitingSteps()).isZero();
-    assertThat(Wal.open(disk.crash(new Random(1)), DIRECTORY, Wal.Options.DEFAULT).hardState())
+    assertThat(
+            Wal.open(disk.crash(new Random(TestSeeds.vary(1))), DIRECTORY, Wal.Options.DEFAULT)
+                .hardState())
         .isEqualTo(new HardState(0, 0, 99));
   }
 
@@ -192,7 +195,9 @@ class LogWriterTest {
 
   /** The indexes that are on the disk after a crash that loses all that is not durable. */
   private List<Long> recovered() throws IOException {
-    return Wal.open(disk.crash(new Random(1)), DIRECTORY, Wal.Options.DEFAULT).entries().stream()
+    return Wal.open(disk.crash(new Random(TestSeeds.vary(1))), DIRECTORY, Wal.Options.DEFAULT)
+        .entries()
+        .stream()
         .map(Entry::index)
         .toList();
   }

@@ -3,6 +3,7 @@ package io.cornerstone.server.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.raft.ClusterConfig;
@@ -39,7 +40,7 @@ class ProposalQueueTest {
               HardState.EMPTY,
               List.of()),
           0,
-          new Random(1),
+          new Random(TestSeeds.vary(1)),
           Tracer.NONE);
 
   private void add(long id, boolean isConfig) {

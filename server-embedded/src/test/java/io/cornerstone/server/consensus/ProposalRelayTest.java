@@ -3,6 +3,7 @@ package io.cornerstone.server.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.raft.ClusterConfig;
@@ -31,7 +32,7 @@ class ProposalRelayTest {
               HardState.EMPTY,
               List.of()),
           0,
-          new Random(1),
+          new Random(TestSeeds.vary(1)),
           Tracer.NONE);
   private final Map<Long, List<ByteString>> refused = new HashMap<>();
   private final ProposalRelay relay =

@@ -2,6 +2,7 @@ package io.cornerstone.server.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.env.Meter;
@@ -33,7 +34,7 @@ class ReadIndexQueueTest {
   private static final long OTHER = 3;
   private static final long MILLIS = 1_000_000;
 
-  private final RequestIds ids = new RequestIds(new Random(1));
+  private final RequestIds ids = new RequestIds(new Random(TestSeeds.vary(1)));
   private final ReadIndexQueue reads = new ReadIndexQueue(ids, Duration.ofSeconds(7), Meter.NONE);
   private final RaftCore core =
       RaftCore.start(
@@ -44,7 +45,7 @@ class ReadIndexQueueTest {
               HardState.EMPTY,
               List.of()),
           0,
-          new Random(1),
+          new Random(TestSeeds.vary(1)),
           Tracer.NONE);
 
   @Test

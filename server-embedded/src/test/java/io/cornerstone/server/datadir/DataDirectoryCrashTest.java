@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.apply.CommandKind;
@@ -61,7 +62,7 @@ class DataDirectoryCrashTest {
       broken.faults().stopAfter(allowed);
       assertThatThrownBy(() -> create(broken))
           .isInstanceOfAny(IOException.class, UncheckedIOException.class);
-      final SimDisk disk = broken.crash(new Random(allowed));
+      final SimDisk disk = broken.crash(new Random(TestSeeds.vary(allowed)));
       create(disk);
       openAndCheck(disk, 0);
     }
@@ -75,7 +76,7 @@ class DataDirectoryCrashTest {
       broken.faults().stopAfter(allowed);
       assertThatThrownBy(() -> createRaised(broken))
           .isInstanceOfAny(IOException.class, UncheckedIOException.class);
-      final SimDisk disk = broken.crash(new Random(allowed));
+      final SimDisk disk = broken.crash(new Random(TestSeeds.vary(allowed)));
       createRaised(disk);
       openAndCheck(disk.kill(), 1);
       assertThat(open(disk).stateMachine().applier().store().currentRevision()).isEqualTo(RAISED);
@@ -104,13 +105,13 @@ class DataDirectoryCrashTest {
       broken.faults().stopAfter(allowed);
       assertThatThrownBy(() -> install(broken, snapshot))
           .isInstanceOfAny(IOException.class, UncheckedIOException.class);
-      final long applied = openAndCheck(broken.crash(new Random(allowed)), 5);
+      final long applied = openAndCheck(broken.crash(new Random(TestSeeds.vary(allowed))), 5);
       assertThat(applied).isIn(5L, 20L);
       crashWhileOpening(broken.kill(), 5);
     }
     final SimDisk whole = before.kill();
     install(whole, snapshot);
-    assertThat(openAndCheck(whole.crash(new Random(1)), 5)).isEqualTo(20);
+    assertThat(openAndCheck(whole.crash(new Random(TestSeeds.vary(1))), 5)).isEqualTo(20);
   }
 
   /** The snapshot is older than the log's beginning: its store alone would be useless. */
@@ -128,7 +129,7 @@ class DataDirectoryCrashTest {
       assertThatThrownBy(() -> refuse(broken, snapshot))
           .isInstanceOfAny(IOException.class, UncheckedIOException.class);
       assertThat(openAndCheck(broken.kill(), 30)).isEqualTo(30);
-      assertThat(openAndCheck(broken.crash(new Random(allowed)), 30)).isEqualTo(30);
+      assertThat(openAndCheck(broken.crash(new Random(TestSeeds.vary(allowed))), 30)).isEqualTo(30);
       crashWhileOpening(broken.kill(), 30);
     }
   }
@@ -217,7 +218,7 @@ class DataDirectoryCrashTest {
       assertThatThrownBy(() -> mark(broken, old + 1))
           .isInstanceOfAny(IOException.class, UncheckedIOException.class);
       for (int seed = 0; seed < 4; seed++) {
-        final Random random = new Random(100L * allowed + seed);
+        final Random random = new Random(TestSeeds.vary(100L * allowed + seed));
         final SimDisk disk = seed == 0 ? broken.kill() : broken.crash(random);
         seen.add(markedVersion(disk));
         assertThat(openAndCheck(disk, 5)).isEqualTo(5);
@@ -368,7 +369,7 @@ class DataDirectoryCrashTest {
 
   /** The power goes at any moment of the start that follows the end of a process. */
   private static void crashWhileOpening(SimDisk killed, long acknowledged) throws IOException {
-    final Random random = new Random(acknowledged);
+    final Random random = new Random(TestSeeds.vary(acknowledged));
     final List<SimDisk> images = new ArrayList<>();
     killed
         .faults()

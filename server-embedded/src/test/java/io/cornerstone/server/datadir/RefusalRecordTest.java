@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.wal.Wal;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
@@ -30,7 +31,7 @@ class RefusalRecordTest {
 
   @Test
   void aRefusalSurvivesALossOfPower() throws IOException {
-    final Random random = new Random(1);
+    final Random random = new Random(TestSeeds.vary(1));
     for (int round = 0; round < 20; round++) {
       disk = new SimDisk();
       refuse(FOUNDER.identity().memberId());

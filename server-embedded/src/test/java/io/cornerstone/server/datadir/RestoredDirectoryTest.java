@@ -3,6 +3,7 @@ package io.cornerstone.server.datadir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
 import io.cornerstone.testkit.simulation.internal.env.SimFaults;
@@ -34,7 +35,8 @@ class RestoredDirectoryTest {
 
     restore(disk);
 
-    assertThat(disk.crash(new Random(1)).list(VOLUME)).containsExactly("lost+found", "member");
+    assertThat(disk.crash(new Random(TestSeeds.vary(1))).list(VOLUME))
+        .containsExactly("lost+found", "member");
     assertThatThrownBy(() -> restore(disk)).hasMessageContaining("is not empty");
   }
 
@@ -47,7 +49,7 @@ class RestoredDirectoryTest {
       broken.faults().stopAfter(allowed);
       assertThatThrownBy(() -> restore(broken))
           .isInstanceOfAny(IOException.class, UncheckedIOException.class);
-      final SimDisk disk = broken.crash(new Random(allowed));
+      final SimDisk disk = broken.crash(new Random(TestSeeds.vary(allowed)));
       if (!disk.exists(VOLUME.resolve("member"))) {
         restore(disk);
       }

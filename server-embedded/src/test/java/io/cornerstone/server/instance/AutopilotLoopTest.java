@@ -3,6 +3,7 @@ package io.cornerstone.server.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.autopilot.Ballot;
 import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.InstanceState;
@@ -57,7 +58,7 @@ class AutopilotLoopTest {
   void aMemberThatTheInstanceDidNotCreateIsRefusedAndKept() throws IOException {
     for (InstanceState other :
         List.of(
-            InstanceState.blank(new Random(1)),
+            InstanceState.blank(new Random(TestSeeds.vary(1))),
             withoutMember(new BootstrapConfig(8, List.of())),
             InstanceState.ofMember(8, 5),
             InstanceState.ofMember(7, 6))) {
@@ -118,7 +119,7 @@ class AutopilotLoopTest {
     final Report caller =
         new Report(
             other,
-            InstanceState.blank(new Random(3)),
+            InstanceState.blank(new Random(TestSeeds.vary(3))),
             Report.Condition.IDLE,
             false,
             List.of(),
@@ -205,7 +206,8 @@ class AutopilotLoopTest {
         new AutopilotLoop.Settings(new Timing(1000), isForced, true, Optional.empty()),
         files,
         new FakeHost(),
-        new AutopilotLoop.Seams(new SystemClock(), new ManualThreads(), new Random(2)));
+        new AutopilotLoop.Seams(
+            new SystemClock(), new ManualThreads(), new Random(TestSeeds.vary(2))));
   }
 
   private void runTasks() {

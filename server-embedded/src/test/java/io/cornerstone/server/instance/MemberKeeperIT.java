@@ -2,6 +2,7 @@ package io.cornerstone.server.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.autopilot.Location;
@@ -31,7 +32,11 @@ class MemberKeeperIT {
   private final SimEvents events = new SimEvents();
   private final SimScheduler threads =
       new SimScheduler(
-          events, new Random(1), new SimClock(events, 0, 1), () -> {}, Assertions::fail);
+          events,
+          new Random(TestSeeds.vary(1)),
+          new SimClock(events, 0, 1),
+          () -> {},
+          Assertions::fail);
   private CompletableFuture<Void> stopped = new CompletableFuture<>();
   private Runnable whileAsked = () -> {};
 

@@ -2,6 +2,7 @@ package io.cornerstone.server.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.Location;
@@ -39,7 +40,7 @@ class MemberKeeperTest {
   void dataThatIsSetAsideSurvivesTheRepetitionOfAFailedStep(int failingSync) throws IOException {
     disk.createDirectories(files.dataDir());
     files.createMember(5, CLUSTER, Optional.empty());
-    final InstanceState next = InstanceState.ofMember(7, 5).renewed(new Random(1));
+    final InstanceState next = InstanceState.ofMember(7, 5).renewed(new Random(TestSeeds.vary(1)));
     disk.faults().fail(SimFaults.Kind.SYNC_DIRECTORY, failingSync);
 
     keeper().discard(new StateFile(files).prepare(next), true);
@@ -55,7 +56,11 @@ class MemberKeeperTest {
   private MemberKeeper keeper() {
     final SimScheduler threads =
         new SimScheduler(
-            events, new Random(1), new SimClock(events, 0, 1), () -> {}, Assertions::fail);
+            events,
+            new Random(TestSeeds.vary(1)),
+            new SimClock(events, 0, 1),
+            () -> {},
+            Assertions::fail);
     return new MemberKeeper(
         (Host)
             Proxy.newProxyInstance(

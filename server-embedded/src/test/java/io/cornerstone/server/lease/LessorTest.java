@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.env.Invariant.InvariantViolation;
@@ -317,7 +318,7 @@ final class LessorTest {
     for (long id = 1; id <= count; id++) {
       ids.add(id);
     }
-    Collections.shuffle(ids, new Random(42));
+    Collections.shuffle(ids, new Random(TestSeeds.vary(42)));
     for (long id : ids) {
       lessor.grant(id, 2 + id / 1000);
       lessor.attach(ByteString.copyFromUtf8("key" + id), id);

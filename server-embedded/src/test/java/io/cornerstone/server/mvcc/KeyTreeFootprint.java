@@ -1,5 +1,6 @@
 package io.cornerstone.server.mvcc;
 
+import io.cornerstone.client.fake.TestSeeds;
 import java.nio.ByteBuffer;
 import java.util.Random;
 
@@ -31,7 +32,7 @@ final class KeyTreeFootprint {
   }
 
   private static void fill(KeyTree tree, int keys) {
-    final Random random = new Random(1);
+    final Random random = new Random(TestSeeds.vary(1));
     for (int i = 0; i < keys; i++) {
       final byte[] key = ByteBuffer.allocate(KEY_BYTES).putLong(random.nextLong()).array();
       tree.put(KeyEntry.first(key, new Revision(i + 2L, 0), i + 2L, 1, false));

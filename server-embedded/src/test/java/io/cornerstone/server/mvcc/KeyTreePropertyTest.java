@@ -2,6 +2,7 @@ package io.cornerstone.server.mvcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,13 +50,13 @@ final class KeyTreePropertyTest {
       final int number = ascending ? i : 20_000 - i;
       put(new byte[] {(byte) (number >>> 8), (byte) number});
     }
-    check(new Random(1), 2);
+    check(new Random(TestSeeds.vary(1)), 2);
     for (int i = 0; i < 20_000; i++) {
       if (i % 100 != 0) {
         remove(new byte[] {(byte) (i >>> 8), (byte) i});
       }
     }
-    check(new Random(2), 2);
+    check(new Random(TestSeeds.vary(2)), 2);
   }
 
   private static byte[] randomKey(Random random, int bytesMax) {

@@ -3,6 +3,7 @@ package io.cornerstone.server.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.KeyValue;
@@ -46,7 +47,7 @@ final class MvccConcurrencyTest {
   void everyReadIsConsistentAtItsRevision() throws Exception {
     final List<Future<Long>> readers = new ArrayList<>();
     for (int i = 0; i < READERS; i++) {
-      final Random random = new Random(i);
+      final Random random = new Random(TestSeeds.vary(i));
       readers.add(executor.submit(() -> readUntilDone(random)));
     }
     final Future<?> writer = executor.submit(this::writeAll);

@@ -3,6 +3,7 @@ package io.cornerstone.server.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.RangeRequest;
@@ -28,7 +29,7 @@ final class MvccPropertyTest {
   private HeapEngine engine = new HeapEngine();
   private MvccStore store = MvccStore.open(engine);
   private SnapshotModel model = new SnapshotModel();
-  private Random random = new Random(0);
+  private Random random = new Random(TestSeeds.vary(0));
   // The state that a crash returns to.
   private long committedRevision = 1;
   private long committedCompact = -1;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.Member;
@@ -389,7 +390,7 @@ class GrpcPeerNetworkIT {
     two.talkTo(one, 7, 7);
     Waits.until("connected", () -> one.network().isConnected(2));
     final byte[] content = new byte[5 << 20];
-    new Random(3).nextBytes(content);
+    new Random(TestSeeds.vary(3)).nextBytes(content);
     final BytesSource source = new BytesSource(content);
     Waits.get(one.network().sendSnapshot(2, 4, source), TIMEOUT);
     assertThat(two.snapshot.toByteArray()).isEqualTo(content);

@@ -3,6 +3,7 @@ package io.cornerstone.server.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.env.PeerMeter;
 import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.env.ThreadScheduler;
@@ -50,7 +51,8 @@ class PeerFramesTest {
   private final PeerService service =
       new PeerService(
           handler(),
-          new PeerSeams(new SystemClock(), scheduler, new Random(1), PeerMeter.NONE),
+          new PeerSeams(
+              new SystemClock(), scheduler, new Random(TestSeeds.vary(1)), PeerMeter.NONE),
           from -> {});
 
   @AfterEach

@@ -2,6 +2,7 @@ package io.cornerstone.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.env.PeerMeter;
 import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.env.ThreadScheduler;
@@ -30,7 +31,7 @@ class PeerServiceTest {
           new PeerSeams(
               new SystemClock(),
               scheduler,
-              new Random(1),
+              new Random(TestSeeds.vary(1)),
               new PeerMeter() {
                 @Override
                 public void snapshotReceiving(long from) {

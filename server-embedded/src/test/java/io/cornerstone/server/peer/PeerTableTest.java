@@ -2,6 +2,7 @@ package io.cornerstone.server.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.env.DirectExecutor;
 import io.cornerstone.server.env.PeerMeter;
 import io.grpc.Metadata;
@@ -29,7 +30,11 @@ class PeerTableTest {
   void addsNoPeerThatWasJustRemoved() {
     table.start(
         new PeerChannel.Surroundings(
-            loops, new DirectExecutor(), new Random(1), Duration.ofMillis(50), PeerMeter.NONE),
+            loops,
+            new DirectExecutor(),
+            new Random(TestSeeds.vary(1)),
+            Duration.ofMillis(50),
+            PeerMeter.NONE),
         PeerServiceTest.handler(),
         member -> new Metadata());
     table.update(List.of(), new TreeMap<>(), Set.of(3L));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.env.Invariant.InvariantViolation;
 import io.cornerstone.server.raft.RaftCore.Restored;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ class RaftCoreTest {
             state,
             tail),
         0,
-        new Random(1),
+        new Random(TestSeeds.vary(1)),
         traces::add);
   }
 
@@ -79,7 +80,7 @@ class RaftCoreTest {
                   HardState.EMPTY,
                   List.of()),
               0,
-              new Random(seed),
+              new Random(TestSeeds.vary(seed)),
               Tracer.NONE);
       int ticks = 0;
       while (core.status().role() == Role.FOLLOWER) {
@@ -277,7 +278,7 @@ class RaftCoreTest {
             new Restored(
                 new SnapshotMeta(new LogPosition(1, 5), joint), new HardState(1, 0, 5), List.of()),
             5,
-            new Random(1),
+            new Random(TestSeeds.vary(1)),
             Tracer.NONE);
     core.campaign();
     core.step(2, new Message.PreVoteResponse(2, true));
@@ -307,7 +308,7 @@ class RaftCoreTest {
             new Restored(
                 new SnapshotMeta(new LogPosition(2, 10), config), new HardState(2, 0, 10), tail),
             10,
-            new Random(1),
+            new Random(TestSeeds.vary(1)),
             Tracer.NONE);
     core.campaign();
     core.step(3, new Message.PreVoteResponse(3, true));

@@ -1,6 +1,7 @@
 package io.cornerstone.server.rpc;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.AlarmMember;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
@@ -68,7 +69,8 @@ public final class FakeMember implements MemberApi, AutoCloseable {
   volatile Optional<Stall> stall = Optional.empty();
 
   /** Knows the tokens that this member has applied. */
-  final Tokens tokens = new SimpleTokens(Duration.ofMinutes(5), new SystemClock(), new Random(1));
+  final Tokens tokens =
+      new SimpleTokens(Duration.ofMinutes(5), new SystemClock(), new Random(TestSeeds.vary(1)));
 
   /** Runs before each linearizable read, like the commands that this member still had to apply. */
   volatile Runnable onBarrier = () -> {};

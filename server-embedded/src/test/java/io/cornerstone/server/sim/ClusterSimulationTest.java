@@ -2,6 +2,7 @@ package io.cornerstone.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,7 @@ class ClusterSimulationTest {
 
   @Test
   void aSeedReplaysTheSameRun() {
-    assertThat(SimRun.run(3, 20)).isEqualTo(SimRun.run(3, 20));
+    final long seed = TestSeeds.toRepeat(3);
+    assertThat(SimRun.run(seed, 20)).isEqualTo(SimRun.run(seed, 20));
   }
 }

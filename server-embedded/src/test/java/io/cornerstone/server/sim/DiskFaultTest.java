@@ -2,6 +2,7 @@ package io.cornerstone.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.CompactionRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.mvcc.KvHash;
@@ -111,7 +112,7 @@ class DiskFaultTest {
     assertThat(lone.failures()).as("failures of %d", seed).hasSize(1);
     assertThat(oneLine(lone.failures().get(0))).contains("/data/member/");
     assertThat(put(lone, acknowledged)).isFalse();
-    final SimDisk left = disk.crash(new Random(seed));
+    final SimDisk left = disk.crash(new Random(TestSeeds.vary(seed)));
     lone.running().kill();
     final LoneMember again = start(left, seed);
     for (int i = 0; i < acknowledged; i++) {
@@ -133,7 +134,7 @@ class DiskFaultTest {
     lone.running().close();
     int found = 0;
     int harmless = 0;
-    final Random random = new Random(1);
+    final Random random = new Random(TestSeeds.vary(1));
     for (Path path : disk.files()) {
       final long bytes = size(disk, path);
       final long step = Math.max(1, bytes / 150);

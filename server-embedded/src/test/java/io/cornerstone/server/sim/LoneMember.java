@@ -1,6 +1,7 @@
 package io.cornerstone.server.sim;
 
 import com.google.protobuf.Message;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
@@ -39,7 +40,7 @@ final class LoneMember {
   private LoneMember(
       SimDisk disk, long seed, long snapshotCount, boolean mayFound, MemberTuning tuning)
       throws IOException {
-    final RandomGenerator random = new Random(seed);
+    final RandomGenerator random = new Random(TestSeeds.vary(seed));
     final SimNetwork network = new SimNetwork(events, random, to -> 0);
     running =
         RunningMember.open(

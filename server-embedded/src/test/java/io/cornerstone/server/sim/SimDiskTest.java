@@ -3,6 +3,7 @@ package io.cornerstone.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.DiskContract;
 import io.cornerstone.server.env.DiskFile;
@@ -47,7 +48,7 @@ final class SimDiskTest extends DiskContract {
     file.write(filled(2, 4096), 1024);
     Set<String> seen = new HashSet<>();
     for (int seed = 0; seed < 300; seed++) {
-      SimDisk crashed = disk.crash(new Random(seed));
+      SimDisk crashed = disk.crash(new Random(TestSeeds.vary(seed)));
       String left = sectors(crashed);
       assertThat(left).startsWith("11"); // These sectors were not overwritten.
       assertThat(left.substring(2)).matches("[12]{2}[02]*");
@@ -79,7 +80,7 @@ final class SimDiskTest extends DiskContract {
     disk.delete(path("kept"));
     Set<List<String>> seen = new HashSet<>();
     for (int seed = 0; seed < 300; seed++) {
-      seen.add(disk.crash(new Random(seed)).list(DIRECTORY));
+      seen.add(disk.crash(new Random(TestSeeds.vary(seed))).list(DIRECTORY));
     }
     assertThat(seen)
         .containsExactlyInAnyOrder(
@@ -92,7 +93,8 @@ final class SimDiskTest extends DiskContract {
             List.of("renamed"),
             List.of("new", "renamed"));
     disk.syncDirectory(DIRECTORY);
-    assertThat(disk.crash(new Random(1)).list(DIRECTORY)).containsExactly("new", "renamed");
+    assertThat(disk.crash(new Random(TestSeeds.vary(1))).list(DIRECTORY))
+        .containsExactly("new", "renamed");
   }
 
   @Test
@@ -107,7 +109,7 @@ final class SimDiskTest extends DiskContract {
     }
     Set<Boolean> nameSurvived = new HashSet<>();
     for (int seed = 0; seed < 50; seed++) {
-      nameSurvived.add(killed.crash(new Random(seed)).exists(path("a")));
+      nameSurvived.add(killed.crash(new Random(TestSeeds.vary(seed))).exists(path("a")));
     }
     assertThat(nameSurvived).containsExactlyInAnyOrder(true, false);
   }
@@ -121,8 +123,8 @@ final class SimDiskTest extends DiskContract {
     assertThatThrownBy(file::sync).isInstanceOf(IOException.class);
     file.sync();
     assertThat(read(file, 0, 9)).isEqualTo("x");
-    try (DiskFile after = disk.crash(new Random(1)).open(path("a"), false)) {
-      assertThat(after.size()).isZero();
+    try (DiskFile after = disk.crash(new Random(TestSeeds.vary(1))).open(path("a"), false)) {
+      assertThat(read(after, 0, 9)).isIn("", "\0"); // The file may have grown without its data.
     }
   }
 
@@ -167,7 +169,7 @@ final class SimDiskTest extends DiskContract {
     disk.syncDirectory(DIRECTORY);
     disk.flipBit(path("a"), 9);
     assertThat(read(file, 0, 9)).isEqualTo("ACA");
-    try (DiskFile after = disk.crash(new Random(1)).open(path("a"), false)) {
+    try (DiskFile after = disk.crash(new Random(TestSeeds.vary(1))).open(path("a"), false)) {
       assertThat(read(after, 0, 9)).isEqualTo("ACA");
     }
   }

@@ -37,7 +37,7 @@ final class SimRun {
   private final Operator operator;
 
   private SimRun(long seed, int size) {
-    world = new SimWorld(seed, size);
+    world = SimWorld.exactly(seed, size);
     workload = new Workload(world);
     nemesis = new Nemesis(world);
     operator = new Operator(world, workload);

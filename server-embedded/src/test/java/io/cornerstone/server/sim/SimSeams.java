@@ -1,5 +1,6 @@
 package io.cornerstone.server.sim;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.member.MemberSeams;
 import io.cornerstone.testkit.simulation.internal.env.SimClock;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
@@ -15,7 +16,7 @@ public final class SimSeams {
 
   /** For tests that use only the disk: time stands still and no task runs. */
   public static MemberSeams timeless(SimDisk disk) {
-    return of(new SimEvents(), new Random(1), disk, failure -> {});
+    return of(new SimEvents(), new Random(TestSeeds.vary(1)), disk, failure -> {});
   }
 
   /** An environment whose clock has no drift. */

@@ -1,6 +1,7 @@
 package io.cornerstone.server.sim;
 
 import com.google.errorprone.annotations.FormatMethod;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.peer.ClusterIntroduction;
@@ -36,9 +37,14 @@ final class SimWorld {
   private boolean isHealed;
   private @Nullable SimFailure failure;
 
+  /** Creates a world whose seed follows {@code -Dcornerstone.seed}. */
   SimWorld(long seed, int size) {
+    this(TestSeeds.toRepeat(seed), new Random(TestSeeds.vary(seed)), size);
+  }
+
+  private SimWorld(long seed, RandomGenerator random, int size) {
     this.seed = seed;
-    this.random = new Random(seed);
+    this.random = random;
     this.network = new SimNetwork(events, random, this::heldUntil);
     this.oracles = new Oracles(this);
     network.observe(oracles::sent);
@@ -51,6 +57,11 @@ final class SimWorld {
       members.add(new SimMember(name, initial, this));
       oracles.founded(initial.members());
     }
+  }
+
+  /** Creates a world with exactly this seed, whichever seed is chosen. */
+  static SimWorld exactly(long seed, int size) {
+    return new SimWorld(seed, new Random(seed), size);
   }
 
   RandomGenerator random() {

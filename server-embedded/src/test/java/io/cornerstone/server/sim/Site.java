@@ -1,5 +1,6 @@
 package io.cornerstone.server.sim;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.instance.Host;
@@ -49,8 +50,8 @@ final class Site {
    */
   Site(String test, long seed) {
     this.test = test;
-    this.seed = seed;
-    this.random = new SplittableRandom(seed);
+    this.seed = TestSeeds.toRepeat(seed);
+    this.random = new SplittableRandom(TestSeeds.vary(seed));
     this.network = new SimNetwork(events, random, id -> 0);
     events.after(0, this::route);
   }

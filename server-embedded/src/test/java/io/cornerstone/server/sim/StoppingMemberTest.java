@@ -3,6 +3,7 @@ package io.cornerstone.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.member.MemberProbe;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class StoppingMemberTest {
   private static final int SNAPSHOT_COUNT = 100;
 
-  private final Random random = new Random(1);
+  private final Random random = new Random(TestSeeds.vary(1));
   private SimDisk disk = new SimDisk();
 
   private LoneMember start() throws IOException {

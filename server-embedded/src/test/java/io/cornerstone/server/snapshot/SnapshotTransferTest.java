@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +20,7 @@ class SnapshotTransferTest {
 
   private final SimDisk disk = new SimDisk();
   private final List<ByteString> chunks = new ArrayList<>();
-  private final Random random = new Random(7);
+  private final Random random = new Random(TestSeeds.vary(7));
 
   @Test
   void receivesTheSentContent() throws IOException {

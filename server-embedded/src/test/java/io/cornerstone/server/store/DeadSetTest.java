@@ -2,6 +2,7 @@ package io.cornerstone.server.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.mvcc.Revision;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +14,7 @@ final class DeadSetTest {
   @Test
   void itIsASetWhateverTheRevisionsAre() {
     for (long spread : List.of(50L, 3000L, 1L << 40)) {
-      Random random = new Random(spread);
+      Random random = new Random(TestSeeds.vary(spread));
       DeadSet dead = new DeadSet(100);
       Set<Revision> expected = new HashSet<>();
       for (int i = 0; i < 2000; i++) {

@@ -3,6 +3,7 @@ package io.cornerstone.server.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.Engine.Change;
 import io.cornerstone.server.mvcc.Revision;
@@ -147,13 +148,13 @@ final class DefragmentTest {
         .setHook(
             (kind, path) -> {
               if (kind != SimFaults.Kind.READ) {
-                Random random = new Random(images.size());
+                Random random = new Random(TestSeeds.vary(images.size()));
                 images.add(random.nextBoolean() ? disk.kill() : disk.crash(random));
               }
             });
     defragment();
     disk.faults().setHook(null);
-    images.add(disk.crash(new Random(1)));
+    images.add(disk.crash(new Random(TestSeeds.vary(1))));
     assertThat(images).hasSizeGreaterThan(20);
     images.forEach(image -> assertNothingLost(image, left));
   }
@@ -204,7 +205,7 @@ final class DefragmentTest {
     assertThatThrownBy(this::finish).isInstanceOf(Engine.RewriteFailedException.class);
     assertThat(disk.files()).noneMatch(file -> file.toString().endsWith(".tmp"));
     assertThat(all()).isEqualTo(left);
-    assertNothingLost(disk.crash(new Random(1)), left);
+    assertNothingLost(disk.crash(new Random(TestSeeds.vary(1))), left);
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.Engine.Change;
 import io.cornerstone.server.mvcc.Revision;
@@ -50,8 +51,8 @@ final class RestoreTest {
   @Test
   void theCopyIsEqualAndSurvivesAPowerLoss() throws IOException {
     assertThat(restore(stream).committed()).isEqualTo(new LogPosition(2, 40));
-    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
-    for (int seed = firstSeed; seed < firstSeed + 20; seed++) {
+    final long firstSeed = Long.getLong("cornerstone.seed", 0);
+    for (long seed = firstSeed; seed < firstSeed + 20; seed++) {
       SimDisk crashed = disk.crash(new Random(seed));
       SegmentEngine engine = SegmentEngine.open(crashed, TARGET, OPTIONS);
       assertThat(engine.committed()).isEqualTo(new LogPosition(2, 40));
@@ -70,7 +71,7 @@ final class RestoreTest {
 
   @Test
   void everyFlippedBitIsRefusedAndLeavesNothing() throws IOException {
-    Random random = new Random(5);
+    Random random = new Random(TestSeeds.vary(5));
     for (int i = 0; i < 200; i++) {
       byte[] flipped = stream.clone();
       flipped[random.nextInt(flipped.length)] ^= (byte) (1 << random.nextInt(8));
@@ -100,7 +101,7 @@ final class RestoreTest {
         SegmentEngine.restore(target, TARGET, new ByteArrayInputStream(stream), OPTIONS).abort();
       } catch (IOException e) {
         assertThat(opened(target.kill())).isIn(LogPosition.ZERO, new LogPosition(2, 40));
-        assertThat(opened(target.crash(new Random(changes))))
+        assertThat(opened(target.crash(new Random(TestSeeds.vary(changes)))))
             .isIn(LogPosition.ZERO, new LogPosition(2, 40));
       }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.Engine.Change;
 import io.cornerstone.server.mvcc.Revision;
@@ -191,7 +192,8 @@ final class SegmentEngineTest {
       commit(engine);
       LogPosition synced = engine.synced();
       for (int seed = 0; seed < 5; seed++) {
-        SegmentEngine left = SegmentEngine.open(disk.crash(new Random(seed)), DIRECTORY, TINY);
+        SegmentEngine left =
+            SegmentEngine.open(disk.crash(new Random(TestSeeds.vary(seed))), DIRECTORY, TINY);
         assertThat(left.committed()).isBetween(synced, engine.committed());
       }
     }
@@ -270,7 +272,8 @@ final class SegmentEngineTest {
     engine.markDead(late);
     StoreModel.reclaim(engine, 300);
     assertThat(all(engine)).extracting(Change::revision).hasSize(19).doesNotContain(late);
-    SegmentEngine crashed = SegmentEngine.open(disk.crash(new Random(1)), DIRECTORY, TINY);
+    SegmentEngine crashed =
+        SegmentEngine.open(disk.crash(new Random(TestSeeds.vary(1))), DIRECTORY, TINY);
     assertThat(all(crashed)).extracting(Change::revision).hasSize(20).contains(late);
     for (int i = 0; i < 9; i++) {
       engine.markDead(new Revision(9 + 3 * (i / 2), 0));
@@ -412,7 +415,8 @@ final class SegmentEngineTest {
     SegmentEngine again = SegmentEngine.open(killed, DIRECTORY, SegmentEngine.Options.DEFAULT);
     assertThat(again.synced()).isEqualTo(new LogPosition(1, 2));
     SegmentEngine left =
-        SegmentEngine.open(killed.crash(new Random(1)), DIRECTORY, SegmentEngine.Options.DEFAULT);
+        SegmentEngine.open(
+            killed.crash(new Random(TestSeeds.vary(1))), DIRECTORY, SegmentEngine.Options.DEFAULT);
     assertThat(left.committed()).isEqualTo(new LogPosition(1, 2));
   }
 

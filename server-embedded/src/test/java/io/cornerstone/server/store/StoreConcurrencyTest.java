@@ -2,6 +2,7 @@ package io.cornerstone.server.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.Engine.Change;
 import io.cornerstone.server.mvcc.Revision;
@@ -53,8 +54,10 @@ final class StoreConcurrencyTest {
   @Test
   void nobodySeesGarbageAndAllSeeTheEnd() throws Exception {
     SegmentEngine engine = SegmentEngine.open(disk, Path.of("/store"), OPTIONS);
-    Future<Long> gets = threads.submit(untilClosed(() -> get(engine, new Random(1))));
-    Future<Long> scans = threads.submit(untilClosed(() -> scan(engine, new Random(2))));
+    Future<Long> gets =
+        threads.submit(untilClosed(() -> get(engine, new Random(TestSeeds.vary(1)))));
+    Future<Long> scans =
+        threads.submit(untilClosed(() -> scan(engine, new Random(TestSeeds.vary(2)))));
     Future<Long> syncs = threads.submit(untilClosed(() -> sync(engine)));
     Future<Long> views = threads.submit(untilClosed(() -> view(engine)));
     assertThat(begun.await(60, TimeUnit.SECONDS)).isTrue();

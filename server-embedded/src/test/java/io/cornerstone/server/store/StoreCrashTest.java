@@ -3,6 +3,7 @@ package io.cornerstone.server.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.raft.LogPosition;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
 import io.cornerstone.testkit.simulation.internal.env.SimFaults;
@@ -238,12 +239,12 @@ final class StoreCrashTest {
   @Test
   void noByteOfASmallClosedStoreCanChangeUnnoticed() throws IOException {
     SimDisk disk = new SimDisk();
-    StoreScript script = new StoreScript(new Random(3), disk, 1000);
+    StoreScript script = new StoreScript(new Random(TestSeeds.vary(3)), disk, 1000);
     fill(script, 60);
     script.commit();
     script.engine().close();
     assertThat(disk.files()).hasSizeGreaterThan(2); // Sealed, rewritten and active ones.
-    Random random = new Random(1);
+    Random random = new Random(TestSeeds.vary(1));
     for (Path path : disk.files()) {
       long bytes;
       try (var file = disk.open(path, false)) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.Engine.Change;
 import io.cornerstone.server.raft.LogPosition;
@@ -190,7 +191,8 @@ final class WriterSyncsTest {
     assertThatThrownBy(() -> other.commit(new LogPosition(1, 4)))
         .isInstanceOf(UncheckedIOException.class);
     other.abort();
-    SegmentEngine again = SegmentEngine.open(disk.crash(new Random(1)), path, options);
+    SegmentEngine again =
+        SegmentEngine.open(disk.crash(new Random(TestSeeds.vary(1))), path, options);
     assertThat(again.committed().index()).isLessThan(3);
   }
 

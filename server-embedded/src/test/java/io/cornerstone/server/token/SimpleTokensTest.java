@@ -2,6 +2,7 @@ package io.cornerstone.server.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.auth.Identity;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ class SimpleTokensTest {
   private static final Duration TTL = Duration.ofSeconds(300);
 
   private final ManualClock clock = new ManualClock();
-  private final SimpleTokens tokens = new SimpleTokens(TTL, clock, new Random(1));
+  private final SimpleTokens tokens = new SimpleTokens(TTL, clock, new Random(TestSeeds.vary(1)));
 
   private String login(String user) {
     final String token = tokens.create(user, 1, 17);
@@ -145,7 +146,7 @@ class SimpleTokensTest {
 
   @Test
   void threadsDoNotDisturbEachOther() throws Exception {
-    final SimpleTokens shared = new SimpleTokens(TTL, clock, new Random(2));
+    final SimpleTokens shared = new SimpleTokens(TTL, clock, new Random(TestSeeds.vary(2)));
     final ExecutorService threads = Executors.newFixedThreadPool(4);
     final List<Future<?>> runs = new ArrayList<>();
     for (int thread = 0; thread < 4; thread++) {

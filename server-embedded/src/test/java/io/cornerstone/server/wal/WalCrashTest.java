@@ -3,6 +3,7 @@ package io.cornerstone.server.wal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
 import io.cornerstone.testkit.simulation.internal.env.SimFaults;
@@ -215,7 +216,7 @@ final class WalCrashTest {
   /** Every single bit of what is written in a log of two segments. */
   @Test
   void noBitOfASmallLogCanFlipUnnoticed() throws IOException {
-    WalRun run = WalRun.create(new SimDisk(), new Random(1), 600, 100);
+    WalRun run = WalRun.create(new SimDisk(), new Random(TestSeeds.vary(1)), 600, 100);
     while (run.disk().files().size() < 2) {
       run.append();
       run.sync();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.env.Invariant.InvariantViolation;
 import io.cornerstone.server.raft.ClusterConfig;
@@ -90,7 +91,8 @@ final class WalTest {
     SnapshotMeta start = new SnapshotMeta(new LogPosition(4, 20), config);
     Wal.create(disk, DIRECTORY, METADATA, start, SMALL);
     assertThat(Wal.exists(disk, DIRECTORY)).isTrue();
-    Wal.Recovered recovered = Wal.open(disk.crash(new java.util.Random(1)), DIRECTORY, SMALL);
+    Wal.Recovered recovered =
+        Wal.open(disk.crash(new java.util.Random(TestSeeds.vary(1))), DIRECTORY, SMALL);
     assertThat(recovered.metadata()).isEqualTo(METADATA);
     assertThat(recovered.start()).isEqualTo(start);
     assertThat(recovered.hardState()).isEqualTo(HardState.EMPTY);

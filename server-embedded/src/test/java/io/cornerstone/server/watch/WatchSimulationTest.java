@@ -3,6 +3,7 @@ package io.cornerstone.server.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchCreateRequest.FilterType;
@@ -47,7 +48,7 @@ class WatchSimulationTest {
     int progress = 0;
     int events = 0;
     for (long seed = 100; seed < 104; seed++) {
-      Run run = new Run(seed);
+      Run run = new Run(TestSeeds.vary(seed));
       run.play();
       compacted += run.clients.stream().mapToInt(client -> client.sink.compactedSeen).sum();
       progress += run.clients.stream().mapToInt(client -> client.sink.progressSeen).sum();

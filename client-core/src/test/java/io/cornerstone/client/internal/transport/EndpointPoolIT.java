@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.fake.Eventually;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.internal.environment.BackoffPolicy;
@@ -42,7 +43,8 @@ class EndpointPoolIT {
       new EndpointPool(
           CONFIG,
           nanos::get,
-          new BackoffPolicy(CONFIG.backoffFirst(), CONFIG.backoffMax(), new SplittableRandom(1)),
+          new BackoffPolicy(
+              CONFIG.backoffFirst(), CONFIG.backoffMax(), new SplittableRandom(TestSeeds.vary(1))),
           null,
           NOBODY);
 

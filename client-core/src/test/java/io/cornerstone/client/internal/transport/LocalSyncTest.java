@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.fake.FakeEnv;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.local.LocalMember;
 import io.cornerstone.client.internal.local.LocalPort;
@@ -21,7 +22,7 @@ class LocalSyncTest {
   private final Transport transport =
       new Transport(
           ClientConfig.DEFAULT,
-          new Env(() -> 0, () -> 0, loop, Runnable::run, new Random(1), () -> 1),
+          new Env(() -> 0, () -> 0, loop, Runnable::run, new Random(TestSeeds.vary(1)), () -> 1),
           Runnable::run,
           new Member());
   private List<String> others = List.of("http://127.0.0.1:1");

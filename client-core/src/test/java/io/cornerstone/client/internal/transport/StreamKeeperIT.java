@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.fake.FakeEtcd;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.protocol.LeaseGrpc;
@@ -20,7 +21,14 @@ class StreamKeeperIT {
   void theNextUserOpensAStreamIfThereWasNoHeapForTheTimer() {
     try (FakeEtcd server = new FakeEtcd()) {
       ClientConfig config = ClientConfig.DEFAULT.withEndpoints(List.of(server.endpoint()));
-      Env env = new Env(() -> 0, () -> 0, new BusyLoop(), Runnable::run, new Random(1), () -> 1);
+      Env env =
+          new Env(
+              () -> 0,
+              () -> 0,
+              new BusyLoop(),
+              Runnable::run,
+              new Random(TestSeeds.vary(1)),
+              () -> 1);
       Transport transport = new Transport(config, env, Runnable::run);
       try {
         transport.start();

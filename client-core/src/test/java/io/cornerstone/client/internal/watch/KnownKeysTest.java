@@ -117,8 +117,8 @@ class KnownKeysTest {
   /** A mirror that applies events and resyncs equals the store, whichever events are lost. */
   @Test
   void restoresAMirrorThatMissedEvents() {
-    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
-    for (int seed = firstSeed; seed < firstSeed + 500; seed++) {
+    final long firstSeed = Long.getLong("cornerstone.seed", 0);
+    for (long seed = firstSeed; seed < firstSeed + 500; seed++) {
       Random random = new Random(seed);
       Map<Bytes, KeyValue> store = new TreeMap<>();
       Map<Bytes, Bytes> mirror = new HashMap<>();

@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.fake.TestSeeds;
 import java.util.ArrayList;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -14,7 +15,7 @@ class LongMapPropertyTest {
   @ParameterizedTest
   @ValueSource(ints = {8, 40, 700})
   void behavesLikeATreeMap(int keys) {
-    SplittableRandom random = new SplittableRandom(keys);
+    SplittableRandom random = new SplittableRandom(TestSeeds.vary(keys));
     LongMap<String> map = new LongMap<>();
     TreeMap<Long, String> expected = new TreeMap<>();
     for (int step = 0; step < 20_000; step++) {

@@ -7,6 +7,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.fake.FakeEnv;
 import io.cornerstone.client.fake.FakeStream;
 import io.cornerstone.client.fake.Interleaving;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.scan.JoinBudget;
 import io.cornerstone.client.internal.wire.WatchOptions;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** A watcher whose fragments find no room, because other reads hold the budget. */
 class PostponedWatcherTest {
-  private final Interleaving threads = new Interleaving(new Random(1));
+  private final Interleaving threads = new Interleaving(new Random(TestSeeds.vary(1)));
   private final FakeEnv loop = new FakeEnv(threads.threads(1));
   private final ModelWatchServer server = new ModelWatchServer(new AlwaysZero());
   private final FakeStream<WatchRequest, WatchResponse> stream =

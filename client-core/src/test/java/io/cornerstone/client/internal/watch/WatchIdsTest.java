@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.client.internal.wire.ByteStrings;
 import io.cornerstone.client.internal.wire.WatchOptions;
 import io.cornerstone.client.internal.wire.WatchWire;
@@ -20,7 +21,7 @@ class WatchIdsTest {
   private static final KeyRange RANGE = KeyRange.prefix("a/");
 
   private final List<WatchRequest> sent = new ArrayList<>();
-  private final WatchIds ids = new WatchIds(sent::add, new Random(1)::nextLong);
+  private final WatchIds ids = new WatchIds(sent::add, new Random(TestSeeds.vary(1))::nextLong);
 
   @Test
   void sendsAllRequestsOnceTheServerHasKeptAnId() {

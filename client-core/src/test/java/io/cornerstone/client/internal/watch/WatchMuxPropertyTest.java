@@ -27,7 +27,7 @@ class WatchMuxPropertyTest {
   private static final String[] KEYS = {"a", "b", "c"};
 
   static LongStream seeds() {
-    return LongStream.range(1, 101);
+    return WatchStreamSimulationTest.chosenOr(100);
   }
 
   @ParameterizedTest

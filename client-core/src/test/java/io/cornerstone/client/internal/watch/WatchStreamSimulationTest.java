@@ -40,7 +40,12 @@ public class WatchStreamSimulationTest {
   private static final String KEY = "a";
 
   static LongStream seeds() {
-    String many = System.getProperty("cornerstone.seeds", "1-" + BUILD_SEEDS);
+    return chosenOr(BUILD_SEEDS);
+  }
+
+  /** Chooses as the test kit's {@code SimSeeds}, on which this module cannot depend. */
+  static LongStream chosenOr(int count) {
+    String many = System.getProperty("cornerstone.seeds", "1-" + count);
     String[] range = System.getProperty("cornerstone.seed", many).split("(?<=\\d)-", 2);
     long first = Long.parseLong(range[0]);
     long last = Long.parseLong(range[range.length - 1]);

@@ -10,6 +10,7 @@ import io.cornerstone.client.Header;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.fake.Tap;
+import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.client.txn.Compare;
@@ -97,7 +98,7 @@ class ClientHistoryIT {
       int seed = i;
       workers.add(
           CompletableFuture.runAsync(
-              () -> work(recorded, new SplittableRandom(seed)),
+              () -> work(recorded, new SplittableRandom(TestSeeds.vary(seed))),
               task -> new Thread(task, "worker-" + seed).start()));
     }
     TestMember leader = cluster.awaitLeader();

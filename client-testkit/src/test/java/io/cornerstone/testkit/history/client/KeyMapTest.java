@@ -3,6 +3,7 @@ package io.cornerstone.testkit.history.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.fake.TestSeeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +29,7 @@ class KeyMapTest {
       expected.put(Bytes.of("key" + i), i);
     }
     KeyMap<Integer> ascending = mapOf(numbers);
-    Collections.shuffle(numbers, new Random(1));
+    Collections.shuffle(numbers, new Random(TestSeeds.vary(1)));
     KeyMap<Integer> shuffled = mapOf(numbers);
 
     assertThat(shuffled).isEqualTo(ascending).hasSameHashCodeAs(ascending);

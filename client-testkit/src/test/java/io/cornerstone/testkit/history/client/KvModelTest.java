@@ -54,8 +54,8 @@ class KvModelTest {
   /** Operations overlap, and some have an unknown outcome and take effect late or never. */
   @Test
   void correctHistoriesAreExplained() {
-    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
-    for (int seed = firstSeed; seed < firstSeed + HISTORIES; seed++) {
+    final long firstSeed = Long.getLong("cornerstone.seed", 0);
+    for (long seed = firstSeed; seed < firstSeed + HISTORIES; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       SmallStore store = new SmallStore();
       List<Call<Op>> calls = new ArrayList<>();
@@ -148,8 +148,8 @@ class KvModelTest {
   }
 
   private static void assertFound(Fault fault) {
-    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
-    for (int seed = firstSeed; seed < firstSeed + HISTORIES / 10; seed++) {
+    final long firstSeed = Long.getLong("cornerstone.seed", 0);
+    for (long seed = firstSeed; seed < firstSeed + HISTORIES / 10; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       SmallStore store = new SmallStore();
       List<Call<Op>> calls = new ArrayList<>();

@@ -29,7 +29,7 @@ class TxnValidationPropertyTest {
   @Test
   void matchesEtcdsRules() {
     int refused = 0;
-    final int firstSeed = Integer.getInteger("cornerstone.seed", 0);
+    final long firstSeed = Long.getLong("cornerstone.seed", 0);
     for (long seed = firstSeed; seed < firstSeed + 20_000; seed++) {
       TxnRequest txn = txn(new SplittableRandom(seed), 3);
       boolean expected = isRefused(txn);
