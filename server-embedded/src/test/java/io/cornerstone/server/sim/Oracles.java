@@ -156,8 +156,12 @@ final class Oracles {
     }
   }
 
-  /** Checks that a process could start from this disk after a crash, with the common history. */
-  void checkOpens(SimMember member, SimDisk left) {
+  /**
+   * Checks that a process could start from this disk after a crash, with the common history.
+   *
+   * @param isBeingForced whether a forced start is under way, which may have raised the revision
+   */
+  void checkOpens(SimMember member, SimDisk left, boolean isBeingForced) {
     final RunningMember opened;
     try {
       opened = member.open(left);
@@ -165,6 +169,9 @@ final class Oracles {
       throw world.failure(member.name() + " could not restart if it crashed now", e);
     }
     try {
+      if (isBeingForced) {
+        ledger.skipTo(opened.compactRevision());
+      }
       checkStore(member.name() + " after a crash", new MemberProbe(opened).store(), new Seen());
     } finally {
       opened.kill();

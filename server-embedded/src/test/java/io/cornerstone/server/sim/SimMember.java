@@ -200,7 +200,7 @@ final class SimMember {
             () -> world.moved(this),
             cause -> failed(number, cause));
     final SimDisk used = disk;
-    used.faults().setHook((kind, path) -> beforeOperation(kind, used, scheduler));
+    used.faults().setHook((kind, path) -> beforeOperation(kind, used, scheduler, origin));
     try {
       final RunningMember member =
           RunningMember.open(
@@ -228,14 +228,16 @@ final class SimMember {
    * now, most often while a snapshot is installed or its store deleted, because two stores exist
    * then.
    */
-  private void beforeOperation(SimFaults.Kind kind, SimDisk used, SimScheduler scheduler) {
+  private void beforeOperation(
+      SimFaults.Kind kind, SimDisk used, SimScheduler scheduler, MemberStart origin) {
     if (kind == SimFaults.Kind.SYNC) {
       scheduler.passSyncTime();
     }
     final int oneOf =
         !scheduler.isRunning("snapshot") ? 2000 : kind == SimFaults.Kind.DELETE ? 5 : 40;
     if (kind.isChange() && !isDamaged() && !isTampered && world.random().nextInt(oneOf) == 0) {
-      world.oracles().checkOpens(this, used.crash(world.random()));
+      final boolean isBeingForced = life == null && origin.forcesNewCluster();
+      world.oracles().checkOpens(this, used.crash(world.random()), isBeingForced);
     }
   }
 
