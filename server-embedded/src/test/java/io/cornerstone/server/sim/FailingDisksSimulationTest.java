@@ -3,6 +3,9 @@ package io.cornerstone.server.sim;
 import static io.cornerstone.testkit.simulation.internal.env.SimEvents.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.server.apply.CommandKind;
+import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.autopilot.RecoveryResult;
 import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.instance.SnapshotFolder;
@@ -143,8 +146,10 @@ class FailingDisksSimulationTest {
     final List<SimInstance> others =
         fleet.machines().stream().filter(one -> !one.equals(good)).toList();
     others.stream().filter(SimInstance::isVoter).forEach(FailingDisksSimulationTest::loseWrites);
+    write(good);
     site.run(SECOND / 2);
     fill(good);
+    write(good); // The fleet's next write may come after the leader has stepped down.
     site.await("the failure", () -> good.member().isEmpty());
     site.run(15 * SECOND);
     fleet.forgetWrites();
@@ -219,6 +224,12 @@ class FailingDisksSimulationTest {
     assertServes(fleet);
     fleet.allowDiskFaults();
     return fleet;
+  }
+
+  /** Proposes a write, and does not wait for its result. */
+  private static void write(SimInstance machine) {
+    final PutRequest put = PutRequest.newBuilder().setKey(KvClient.bytes("x")).build();
+    var unused = machine.member().orElseThrow().propose(CommandKind.PUT, put, Identity.SERVER);
   }
 
   private static void fill(SimInstance machine) {
