@@ -90,6 +90,7 @@ class QuietClusterSimulationTest {
 
   @Test
   void allFollowTheSuccessorOfASilentLeaderSoonAfterItsElection() {
+    site.events().endRareDelays(); // One slow message can take the whole half second.
     deploy(4);
     for (int i = 0; i < 5; i++) {
       site.run(5 * SECOND + site.random().nextLong(SECOND));

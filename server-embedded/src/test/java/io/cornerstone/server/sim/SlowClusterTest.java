@@ -144,6 +144,8 @@ class SlowClusterTest {
   @Test
   void aFollowerTakesTheLeadershipRightAfterASlowWrite() {
     final Scenario story = settled(1, 3);
+    story.world().events().endRareDelays(); // With one, the leader rightly asks a second time.
+    story.world().run(SECOND);
     final SimMember leader = story.leader();
     final SimMember next = story.follower();
     final List<Message> requests = new ArrayList<>();
