@@ -128,7 +128,7 @@ final class Application implements AutoCloseable {
     }
   }
 
-  private static ClientConfig config(List<Pod> some) {
+  static ClientConfig config(List<Pod> some) {
     List<String> urls = some.stream().map(pod -> "https://" + pod.address() + ":2379").toList();
     if (urls.isEmpty()) {
       throw new IllegalStateException("no process runs");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.it.instance.Pods.Pod;
+import io.cornerstone.it.process.HeldLock;
 import io.cornerstone.server.ClusterInstance;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;
@@ -83,6 +84,25 @@ class ReleasedInstancesIT {
     shop.stop(old.subList(2, 3));
 
     shop.checkMark(shop.startEmpty(List.of(5), "--cluster-name=shop"));
+  }
+
+  @Test
+  @Tag("long")
+  void noLockIsLostWithASecret() throws IOException {
+    for (int host = 1; host <= 3; host++) {
+      shop.start(released, host, "disk" + host);
+    }
+    shop.mark();
+
+    try (HeldLock lock = new HeldLock(Application.config(shop.running()))) {
+      for (Pod old : shop.running()) {
+        shop.stop(List.of(old));
+        Pod next = shop.start(Application.current(), old.host(), "disk" + old.host());
+        shop.checkMark(List.of(next));
+        lock.assertHeldAt("https://" + next.address() + ":2379");
+      }
+      lock.assertPassesOn();
+    }
   }
 
   @Test
