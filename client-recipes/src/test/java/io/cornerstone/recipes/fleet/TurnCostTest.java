@@ -76,12 +76,8 @@ class TurnCostTest {
           Counts counts = rig.fleet.traffic.take().per(items);
           System.out.printf("timers: %-5s %3d %-18s %s%n", isOfTimers, consumers, load, counts);
           assertThat(counts.requests()).isCloseTo(requests, within(0.3));
-          // Setting a clock can put a session at risk, and its item then returns with a delay.
-          // In a large fleet, that makes each consumer replace its watcher of delayed items once.
-          double narrowing = consumers > 16 ? 2.0 * consumers / items : 0;
-          double margin = 0.3 + watchRequests / 10;
           assertThat(counts.watchRequests())
-              .isBetween(watchRequests - margin, watchRequests + margin + narrowing);
+              .isCloseTo(watchRequests, within(0.3 + watchRequests / 10));
         });
   }
 }
