@@ -7,14 +7,12 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.coordinator.internal.ListenerAccess;
 import io.cornerstone.recipes.coordinator.internal.NoSession;
 import io.cornerstone.recipes.coordinator.internal.partitions.InOrderConsumer;
 import io.cornerstone.recipes.internal.commit.CallerTransactions.Recipe;
 import io.cornerstone.recipes.internal.commit.DeferredWrite;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.internal.work.Tasks;
-import io.cornerstone.recipes.internal.work.WorkerSeries;
 import io.cornerstone.recipes.queue.DeadLetter;
 import io.cornerstone.recipes.queue.DeadLetters;
 import io.cornerstone.recipes.queue.ItemOptions;
@@ -22,7 +20,6 @@ import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
-import io.cornerstone.recipes.queue.internal.QueueAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -39,16 +36,6 @@ import java.util.concurrent.TimeoutException;
  * @param <T> the type of the payloads
  */
 public final class CoordinatedQueue<T> {
-  static {
-    ListenerAccess.register(
-        new ListenerAccess() {
-          @Override
-          protected <V> Registration startWorkerOn(
-              CoordinatedQueue<V> queue, WorkerSeries series, Worker.Handler<V> handler) {
-            return queue.startInSeries(series, handler);
-          }
-        });
-  }
 
   private final Context context;
   private final String name;
@@ -226,15 +213,11 @@ public final class CoordinatedQueue<T> {
    */
   @CanIgnoreReturnValue
   public Registration startWorker(int concurrency, Worker.Handler<T> handler) {
-    return startInSeries(new WorkerSeries(concurrency), handler);
-  }
-
-  private Registration startInSeries(WorkerSeries series, Worker.Handler<T> handler) {
     requireNonNull(handler, "handler");
     context.lifecycle().requireOpen();
     WorkQueue<T> own = new WorkQueue<>(context.sessions(), name, codec, options);
     Tasks tasks = context.runner().tasks();
-    Worker<T> worker = QueueAccess.startWorker(own, series, tasks, handler);
+    Worker<T> worker = Worker.start(own, concurrency, tasks, handler);
     return context
         .lifecycle()
         .addWorker(

@@ -5,16 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.config.internal.ConfigAccess;
-import io.cornerstone.recipes.coordinator.internal.ListenerAccess;
-import io.cornerstone.recipes.internal.work.WorkerSeries;
 import io.cornerstone.recipes.queue.WorkQueue;
-import io.cornerstone.recipes.queue.Worker;
 import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.testkit.simulation.Simulation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,16 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An accessor works whichever class is initialized first: it, or the one that implements it. */
 class AccessorsTest {
   @ParameterizedTest
-  @ValueSource(
-      classes = {
-        ConfigAccess.class,
-        LiveConfig.class,
-        QueueAccess.class,
-        WorkQueue.class,
-        Worker.class,
-        ListenerAccess.class,
-        CoordinatedQueue.class
-      })
+  @ValueSource(classes = {ConfigAccess.class, LiveConfig.class, QueueAccess.class, WorkQueue.class})
   void theRecipesWorkAfterThisClass(Class<?> first) throws ReflectiveOperationException {
     ClassLoader fresh = new FreshRecipes();
 
@@ -58,17 +45,6 @@ class AccessorsTest {
             timers.onDue(1, timer -> due.complete(timer.payload()));
             timers.set("key", Schedule.at(Instant.EPOCH.plusSeconds(1)), "timer");
             assertThat(world.await(due)).isEqualTo("timer");
-
-            CompletableFuture<String> taken = new CompletableFuture<>();
-            CoordinatedQueue<String> queue = coordinator.queue("queue", Codec.UTF8);
-            Worker.Handler<String> listener =
-                item -> {
-                  taken.complete(item.payload());
-                  return List.of();
-                };
-            ListenerAccess.startWorker(queue, WorkerSeries.ofListener(1), listener);
-            queue.put("item");
-            assertThat(world.await(taken)).isEqualTo("item");
           });
     }
   }

@@ -17,7 +17,6 @@ import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.internal.work.PutTracer;
-import io.cornerstone.recipes.internal.work.WorkerSeries;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.session.SessionKeeper;
@@ -26,7 +25,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -88,15 +86,6 @@ public final class WorkQueue<T> implements AutoCloseable {
           protected <V> CompletableFuture<Delivery<V>> takeFrom(
               WorkQueue<V> queue, WorkerTakes takes) {
             return queue.takeFor(takes);
-          }
-
-          @Override
-          protected <V> Worker<V> startWorkerOn(
-              WorkQueue<V> queue,
-              WorkerSeries series,
-              Executor executor,
-              Worker.Handler<V> handler) {
-            return Worker.startInSeries(queue, series, executor, handler);
           }
         });
   }

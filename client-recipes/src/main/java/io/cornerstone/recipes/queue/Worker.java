@@ -73,7 +73,7 @@ public final class Worker<T> implements AutoCloseable {
     List<Op> handle(Delivery<T> item) throws Exception;
   }
 
-  private Worker(WorkQueue<T> queue, WorkerSeries series, Executor executor, Handler<T> handler) {
+  private Worker(WorkQueue<T> queue, int concurrency, Executor executor, Handler<T> handler) {
     this.queue = requireNonNull(queue, "queue");
     this.client = queue.client();
     this.tasks = Tasks.around(client, requireNonNull(executor, "executor"));
@@ -81,6 +81,10 @@ public final class Worker<T> implements AutoCloseable {
     this.attempts = queue.spec().attempts();
     this.timeout = queue.spec().options().timeout();
     WorkerTakes takes = new WorkerTakes(attempts, false);
+    WorkerSeries series =
+        handler instanceof WorkerSeries.Member member
+            ? member.series()
+            : new WorkerSeries(concurrency);
     HungHandlers hung =
         new HungHandlers(
             queue.sessions(),
@@ -91,7 +95,7 @@ public final class Worker<T> implements AutoCloseable {
     this.lanes =
         new Lanes<>(
             queue.sessions(),
-            series.concurrency(),
+            concurrency,
             queue.spec().options().prefetch(),
             series,
             () -> queue.takeFor(takes),
@@ -120,13 +124,8 @@ public final class Worker<T> implements AutoCloseable {
    */
   public static <T> Worker<T> start(
       WorkQueue<T> queue, int concurrency, Executor executor, Handler<T> handler) {
-    return startInSeries(queue, new WorkerSeries(concurrency), executor, handler);
-  }
-
-  static <T> Worker<T> startInSeries(
-      WorkQueue<T> queue, WorkerSeries series, Executor executor, Handler<T> handler) {
-    Lanes.requireConcurrency(series.concurrency());
-    Worker<T> worker = new Worker<>(queue, series, executor, handler);
+    Lanes.requireConcurrency(concurrency);
+    Worker<T> worker = new Worker<>(queue, concurrency, executor, handler);
     worker.lanes.start();
     return worker;
   }

@@ -2,17 +2,16 @@ package io.cornerstone.recipes.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.work.WorkerSeries;
-import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +26,14 @@ class WorkerSeriesTest {
   /** The handlers that have an item. Each lasts until the test runs it. */
   private final Queue<Runnable> calls = new ArrayDeque<>();
 
+  private record Handler(WorkerSeries series)
+      implements Worker.Handler<String>, WorkerSeries.Member {
+    @Override
+    public List<Op> handle(Delivery<String> item) {
+      return List.of();
+    }
+  }
+
   /** Each seed begins with a new series. */
   private void run(Consumer<QueueRig> test) {
     QueueRig.run(
@@ -38,8 +45,7 @@ class WorkerSeriesTest {
   }
 
   private Worker<String> start(QueueRig rig) {
-    Worker<String> worker =
-        QueueAccess.startWorker(rig.queue, series, calls::add, item -> List.of());
+    Worker<String> worker = Worker.start(rig.queue, CONCURRENCY, calls::add, new Handler(series));
     rig.settle();
     return worker;
   }
@@ -93,15 +99,18 @@ class WorkerSeriesTest {
         });
   }
 
-  /** Starts a worker whose handlers never return. */
+  /** A handler that never returns. */
+  private record Hanging(WorkerSeries series, Client client)
+      implements Worker.Handler<String>, WorkerSeries.Member {
+    @Override
+    public List<Op> handle(Delivery<String> item) throws InterruptedException {
+      Deadline.never(client).await(new CompletableFuture<>());
+      return List.of();
+    }
+  }
+
   private Worker<String> startHanging(QueueRig rig) {
-    Worker.Handler<String> hanging =
-        item -> {
-          Deadline.never(rig.client).await(new CompletableFuture<>());
-          return List.of();
-        };
-    Executor threads = Environment.of(rig.client).threads("handler");
-    Worker<String> worker = QueueAccess.startWorker(rig.queue, series, threads, hanging);
+    Worker<String> worker = Worker.start(rig.queue, CONCURRENCY, new Hanging(series, rig.client));
     rig.settle();
     return worker;
   }

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 /**
  * Starts the tasks of one recipe, each on a thread. Thread-safe.
  *
- * <p>This class is an executor, so that a coordinator can pass it to a worker in place of an
- * executor of the user.
+ * <p>This class is an executor, so that a coordinator can pass it to a worker through the public
+ * API of the queue.
  */
 public final class Tasks implements Executor {
   private final Runner runner;

@@ -28,6 +28,14 @@ public final class WorkerSeries {
   @GuardedBy("this")
   private final Set<Lanes<?>> unfinished = new LinkedHashSet<>();
 
+  /**
+   * A handler whose workers form a series. The public API of a queue has no such parameter, and an
+   * accessor would bypass the mock of a queue in a user's test.
+   */
+  public interface Member {
+    WorkerSeries series();
+  }
+
   public WorkerSeries(int concurrency) {
     this(concurrency, false);
   }
@@ -48,7 +56,7 @@ public final class WorkerSeries {
     return WorkContext.current().all(WorkerSeries.class).stream().anyMatch(one -> one.isOfListener);
   }
 
-  public int concurrency() {
+  int concurrency() {
     return concurrency;
   }
 

@@ -2,13 +2,14 @@ package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.coordinator.internal.Lifecycle;
-import io.cornerstone.recipes.coordinator.internal.ListenerAccess;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.work.Lanes;
 import io.cornerstone.recipes.internal.work.WorkerSeries;
+import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.Worker;
 import java.time.Duration;
@@ -22,13 +23,15 @@ import org.springframework.beans.factory.BeanFactory;
  * Starts the workers of one queue listener. A pause closes a worker, and a resume starts the next
  * one. A call can outlast its pause, so the workers share the listener's concurrency. Thread-safe.
  */
-final class ListenerWorkers implements Supplier<Registration> {
+final class ListenerWorkers
+    implements Supplier<Registration>, Worker.Handler<Object>, WorkerSeries.Member {
   private static final Logger LOG = LoggerFactory.getLogger(ListenerWorkers.class);
 
   private final BeanFactory beans;
   private final String queue;
   private final Codec<Object> codec;
   private final QueueOptions options;
+  private final int concurrency;
   private final Worker.Handler<Object> handler;
   private final WorkerSeries series;
 
@@ -43,14 +46,27 @@ final class ListenerWorkers implements Supplier<Registration> {
     this.queue = queue;
     this.codec = codec;
     this.options = options;
+    this.concurrency = concurrency;
     this.handler = handler;
     this.series = WorkerSeries.ofListener(concurrency);
   }
 
   @Override
   public Registration get() {
-    Coordinator coordinator = beans.getBean(Coordinator.class);
-    return ListenerAccess.startWorker(coordinator.queue(queue, codec, options), series, handler);
+    return beans
+        .getBean(Coordinator.class)
+        .queue(queue, codec, options)
+        .startWorker(concurrency, this);
+  }
+
+  @Override
+  public WorkerSeries series() {
+    return series;
+  }
+
+  @Override
+  public List<Op> handle(Delivery<Object> item) throws Exception {
+    return handler.handle(item);
   }
 
   /**
