@@ -6,6 +6,7 @@ import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.autopilot.Tolerance;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.raft.Role;
+import io.cornerstone.testkit.simulation.internal.env.SimClock;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class QuietClusterSimulationTest {
   private static final long SECOND = SimEvents.SECOND;
 
-  private record Call(SimInstance from, String url) {}
+  private record Call(SimInstance from, String url, long nanos) {}
 
   private final Site site = new Site("QuietClusterSimulationTest", 1);
   private final Fleet fleet =
@@ -32,7 +33,7 @@ class QuietClusterSimulationTest {
   private int urls;
 
   QuietClusterSimulationTest() {
-    site.onCall((from, url) -> calls.add(new Call(from, url)));
+    site.onCall((from, url) -> calls.add(new Call(from, url, site.events().now())));
   }
 
   @Test
@@ -247,13 +248,22 @@ class QuietClusterSimulationTest {
           final List<Call> own = calls.stream().filter(call -> call.from().equals(one)).toList();
           final long toLeader = own.stream().filter(call -> call.url().equals(leader)).count();
           assertThat(toLeader).as("calls to the leader").isLessThanOrEqualTo(61);
-          assertThat(own.size() - toLeader).as("other calls").isLessThanOrEqualTo(6);
+          checkTenSecondsApart(own.stream().filter(call -> !call.url().equals(leader)).toList());
           final int ofLeader = standbys().isEmpty() ? 61 : 4 * 61;
           assertThat(one.timerFirings() - before)
               .as("timer firings")
               .isLessThanOrEqualTo(leads(one) ? ofLeader : 0);
         });
     assertThat(site.pulses() - pulses).as("pulses").isLessThanOrEqualTo(182L * standbys().size());
+  }
+
+  /** The caller's clock measures them. If it is fast, seven calls fit into a minute. */
+  private static void checkTenSecondsApart(List<Call> calls) {
+    for (int i = 1; i < calls.size(); i++) {
+      assertThat(calls.get(i).nanos() - calls.get(i - 1).nanos())
+          .as("time between other calls")
+          .isGreaterThanOrEqualTo((long) (10 * SECOND / (1 + SimClock.DRIFT_MAX)));
+    }
   }
 
   private List<String> callsOf(SimInstance one) {
