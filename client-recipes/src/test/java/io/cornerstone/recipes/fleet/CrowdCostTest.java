@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -37,18 +38,18 @@ class CrowdCostTest {
 
   @Test
   void aPermitCostsAtMostTwiceAsMuchInALargeCrowd() {
-    assertFlat(all((own, index) -> own.semaphore("s", 5).run(WAIT, hold -> {})));
+    assertFlat(name -> (own, index) -> own.semaphore(name, 5).run(WAIT, hold -> {}));
   }
 
   @Test
   void aReadWriteLockCostsAtMostTwiceAsMuchInALargeCrowd() {
     assertFlat(
-        all(
+        name ->
             (own, index) -> {
-              CoordinatedReadWriteLock lock = own.readWriteLock("rw");
+              CoordinatedReadWriteLock lock = own.readWriteLock(name);
               CoordinatedAccess side = index % 10 == 0 ? lock.write() : lock.read();
               side.run(WAIT, hold -> {});
-            }));
+            });
   }
 
   @Test
@@ -65,11 +66,11 @@ class CrowdCostTest {
     Use register =
         (own, index) ->
             new Service<>(own.client(), "api", Codec.UTF8).register(own.sessions(), "host:80");
-    var unused = all(register).run(fleet, crowd);
+    runAll(fleet, crowd, register);
     CoordinatedService<String> caller = fleet.user.service("api", Codec.UTF8);
     fleet.world.await("all are known", () -> caller.instances().size() == crowd.size());
     fleet.advance(2_000);
-    unused = fleet.traffic.take();
+    var unused = fleet.traffic.take();
 
     int step = crowd.size() / 10;
     for (int i = 0; i < crowd.size(); i += step) {
@@ -79,9 +80,10 @@ class CrowdCostTest {
     return fleet.traffic.take();
   }
 
-  private static void assertFlat(Phase phase) {
-    Counts few = count(20, phase).per(20);
-    Counts many = count(200, phase).per(200);
+  /** The order of arrival decides how many of a small crowd wait, so ten such crowds count. */
+  private static void assertFlat(Function<String, Use> use) {
+    Counts few = count(20, inRounds(10, use)).per(200);
+    Counts many = count(200, inRounds(1, use)).per(200);
 
     assertThat(many.requests()).isBetween(2.0, 2 * few.requests());
     assertThat(many.events()).isBetween(0.5, 2 * few.events());
@@ -101,34 +103,42 @@ class CrowdCostTest {
             crowd.add(Coordinator.of(clients.get(i % clients.size())));
           }
           Use openSession = (own, index) -> own.lock("own-" + index).run(WAIT, hold -> {});
-          var unused = all(openSession).run(fleet, crowd);
+          runAll(fleet, crowd, openSession);
+          var unused = fleet.traffic.take();
           counts.set(phase.run(fleet, crowd));
         });
     System.out.printf("%3d participants %s%n", size, counts.get());
     return requireNonNull(counts.get());
   }
 
-  private static Phase all(Use use) {
+  private static Phase inRounds(int rounds, Function<String, Use> use) {
     return (fleet, crowd) -> {
-      List<CompletableFuture<Void>> calls = new ArrayList<>();
-      for (Coordinator own : crowd) {
-        int index = calls.size();
-        CompletableFuture<Void> call = new CompletableFuture<>();
-        calls.add(call);
-        Environment.of(own.client())
-            .threads("caller")
-            .execute(
-                () -> {
-                  try {
-                    use.run(own, index);
-                    call.complete(null);
-                  } catch (Exception e) {
-                    call.completeExceptionally(e);
-                  }
-                });
+      for (int i = 0; i < rounds; i++) {
+        runAll(fleet, crowd, use.apply("name-" + i));
+        fleet.advance(300); // The watches that waiters have kept end.
       }
-      calls.forEach(fleet.world::await);
       return fleet.traffic.take();
     };
+  }
+
+  private static void runAll(Fleet fleet, List<Coordinator> crowd, Use use) {
+    List<CompletableFuture<Void>> calls = new ArrayList<>();
+    for (Coordinator own : crowd) {
+      int index = calls.size();
+      CompletableFuture<Void> call = new CompletableFuture<>();
+      calls.add(call);
+      Environment.of(own.client())
+          .threads("caller")
+          .execute(
+              () -> {
+                try {
+                  use.run(own, index);
+                  call.complete(null);
+                } catch (Exception e) {
+                  call.completeExceptionally(e);
+                }
+              });
+    }
+    calls.forEach(fleet.world::await);
   }
 }
