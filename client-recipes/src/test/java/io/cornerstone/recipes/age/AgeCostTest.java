@@ -21,6 +21,7 @@ import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
@@ -60,6 +61,7 @@ class AgeCostTest {
     int measured;
 
     App(World world) {
+      RareDelays.switchOff(world); // Visits would learn of keys too late to count them.
       this.world = world;
       this.cluster = world.cluster(1);
       this.process = world.process("app");
