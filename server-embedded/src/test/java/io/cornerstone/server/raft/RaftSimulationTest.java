@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 class RaftSimulationTest {
   private static final long DURATION = 8_000;
+  private static final long SEED_OF_A_STORE_AHEAD = 969_965_031;
 
   @Test
   void staysSafeUnderFaultsAndProgressesAfterwards() {
@@ -23,6 +24,12 @@ class RaftSimulationTest {
     if (seeds.size() > 1) { // A single seed may make no change.
       assertThat(changes).as("configuration changes in all runs").isGreaterThan(seeds.size());
     }
+  }
+
+  /** The leader's store is ahead of its commit index, and its only follower needs a snapshot. */
+  @Test
+  void aLeaderSendsASnapshotBeforeItHasCommittedAnything() {
+    assertThat(run(SEED_OF_A_STORE_AHEAD)).as("configuration changes").isPositive();
   }
 
   /** Returns the number of configuration changes. */

@@ -321,11 +321,13 @@ final class SimMember {
     readsAnswered++;
   }
 
-  /** Null while the state machine is ahead of a log that lost its tail in a crash. */
-  private @Nullable SnapshotMeta snapshot(RaftCore running) {
-    return applied > running.status().commitIndex()
-        ? null
-        : new SnapshotMeta(new LogPosition(running.termAt(applied), applied), state.config());
+  /** As a real store, it knows its last term also if a crash has left it ahead of the log. */
+  private SnapshotMeta snapshot(RaftCore running) {
+    long term =
+        applied > running.status().commitIndex()
+            ? world.oracle().termOfCommitted(applied)
+            : running.termAt(applied);
+    return new SnapshotMeta(new LogPosition(term, applied), state.config());
   }
 
   /**

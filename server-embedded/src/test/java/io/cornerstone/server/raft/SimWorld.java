@@ -20,7 +20,6 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated cluster on one event queue, with a network that drops, duplicates, delays and blocks
@@ -170,13 +169,11 @@ final class SimWorld {
         });
   }
 
-  void sendSnapshot(SimMember from, long to, @Nullable SnapshotMeta meta) {
+  void sendSnapshot(SimMember from, long to, SnapshotMeta meta) {
     long term = from.core().term();
     long delay = 5L + random.nextInt(40);
-    if (meta == null || (isFaulty && random.nextInt(4) == 0)) {
-      SnapshotMeta none =
-          new SnapshotMeta(LogPosition.ZERO, new ClusterConfig(new TreeSet<>(), new TreeSet<>()));
-      after(delay, from, from.snapshotReport(to, meta == null ? none : meta, false));
+    if (isFaulty && random.nextInt(4) == 0) {
+      after(delay, from, from.snapshotReport(to, meta, false));
       return;
     }
     deliver(
