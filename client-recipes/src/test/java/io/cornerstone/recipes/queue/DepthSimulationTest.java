@@ -21,6 +21,7 @@ import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -67,9 +68,17 @@ class DepthSimulationTest {
       Deadline.never(coordinator.client()).await(new CompletableFuture<>());
     }
 
+    /** Lets time pass on the clock of the instance, which drifts and gives the ages. */
+    void pass(Duration time) {
+      Instant end = process.clock().instant().plus(time);
+      while (process.clock().instant().isBefore(end)) {
+        world.advance(ofSeconds(1));
+      }
+    }
+
     /** Lets time pass, and checks the next measurement. Its age may be up to 30 s greater. */
     void expectAfter(Duration time, QueueCounts counts, Duration age) {
-      world.advance(time);
+      pass(time);
       depths.clear();
       world.await("a measurement", () -> !depths.isEmpty());
       QueueDepth depth = depths.get(0);
@@ -182,7 +191,7 @@ class DepthSimulationTest {
         app -> {
           CoordinatedQueue<String> queue = app.coordinator.queue("q", Codec.UTF8);
           queue.put("old", ItemOptions.DEFAULT.withPriority(-1));
-          app.world.advance(ofMinutes(2));
+          app.pass(ofMinutes(2));
           for (int i = 0; i < 30; i++) {
             queue.put("new", ItemOptions.DEFAULT.withPriority(i % 2));
           }

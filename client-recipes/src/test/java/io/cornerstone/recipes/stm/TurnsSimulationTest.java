@@ -14,6 +14,7 @@ import io.cornerstone.client.stm.StmResult;
 import io.cornerstone.client.view.Namespace;
 import io.cornerstone.client.view.RevisionGuard;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +99,7 @@ class TurnsSimulationTest {
   void aSlowBodyDelaysTheOthersOnlyOnce() {
     simulate(
         bank -> {
+          RareDelays.switchOff(bank.world);
           Environment environment = Environment.of(bank.client);
           var slow =
               bank.stm.run(
