@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,10 +116,22 @@ class LocksBesideNestingSimulationTest {
         });
   }
 
-  private static LongSummaryStatistics takeBoth(Pair pair) throws Exception {
+  /**
+   * Returns 0 to 4 ms after the other code has begun a call, so that some calls of {@code locks}
+   * arrive between its two requests. Otherwise both sides can keep in step and never form a cycle.
+   */
+  private static void awaitNextCall(Pair pair, LongSummaryStatistics otherMillis, int number)
+      throws InterruptedException {
+    long ended = otherMillis.getCount();
+    pair.world.await("a pause of the other code", () -> otherMillis.getCount() > ended);
+    sleep(pair.bert, PAUSE.plusMillis(number % 5));
+  }
+
+  private static LongSummaryStatistics takeBoth(Pair pair, LongSummaryStatistics otherMillis)
+      throws Exception {
     LongSummaryStatistics millis = new LongSummaryStatistics();
     for (int i = 0; i < CALLS; i++) {
-      sleep(pair.bert, PAUSE);
+      awaitNextCall(pair, otherMillis, i);
       Pair.Step both = () -> pair.bert.locks("a", "b").run(WAIT, hold -> sleep(pair.bert, WORK));
       measure(pair, millis, both);
     }
@@ -128,6 +141,9 @@ class LocksBesideNestingSimulationTest {
   /**
    * Without a note, a cycle lasts over 2,100 ms, so a limit below that shows that notes have ended
    * each one. A thread that hands pairs over may stall once, for about a second.
+   *
+   * <p>The rare delays are off. They add to these times, and they can make a thread that hands over
+   * count as nesting. Its false notes can then starve a request, which is a documented limit.
    */
   @ParameterizedTest
   @CsvSource({
@@ -146,6 +162,7 @@ class LocksBesideNestingSimulationTest {
   void neitherSideStarves(Other other, int instances, long jointMillisMax, long otherMillisMax) {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           LongSummaryStatistics otherMillis = new LongSummaryStatistics();
           CompletableFuture<Void> end = new CompletableFuture<>();
           List<CompletableFuture<Void>> others = new ArrayList<>();
@@ -154,12 +171,13 @@ class LocksBesideNestingSimulationTest {
           }
           pair.world.advance(EVENT);
 
-          LongSummaryStatistics jointMillis = takeBoth(pair);
+          LongSummaryStatistics jointMillis = takeBoth(pair, otherMillis);
           end.complete(null);
           others.forEach(pair.world::await);
 
           System.out.printf(
-              "| %s | %d | locks: mean %.0f ms, longest %d ms | others: mean %.0f ms, longest %d ms |%n",
+              "| %s | %d | locks: mean %.0f ms, longest %d ms | others: mean %.0f ms, longest %d ms"
+                  + " |%n",
               other,
               instances,
               jointMillis.getAverage(),
@@ -176,14 +194,16 @@ class LocksBesideNestingSimulationTest {
   void aThreadThatHandsPairsOverCausesAtMostOneTimeout(int threads, long timeoutMillis) {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
+          LongSummaryStatistics otherMillis = new LongSummaryStatistics();
           CompletableFuture<Void> end = new CompletableFuture<>();
           List<CompletableFuture<Void>> others = new ArrayList<>();
           for (int i = 0; i < threads; i++) {
-            others.add(repeat(pair, Other.HANDS_OVER_A_PAIR, new LongSummaryStatistics(), end));
+            others.add(repeat(pair, Other.HANDS_OVER_A_PAIR, otherMillis, end));
           }
           pair.world.advance(EVENT);
 
-          int timeouts = countTimeouts(pair, Duration.ofMillis(timeoutMillis));
+          int timeouts = countTimeouts(pair, otherMillis, Duration.ofMillis(timeoutMillis));
           end.complete(null);
           others.forEach(pair.world::await);
 
@@ -191,11 +211,11 @@ class LocksBesideNestingSimulationTest {
         });
   }
 
-  /** The pauses vary, so that some calls arrive between the two requests of the other code. */
-  private static int countTimeouts(Pair pair, Duration timeout) throws Exception {
+  private static int countTimeouts(Pair pair, LongSummaryStatistics otherMillis, Duration timeout)
+      throws Exception {
     int timeouts = 0;
     for (int i = 0; i < 4 * CALLS; i++) {
-      sleep(pair.bert, PAUSE.plusMillis(5L * i));
+      awaitNextCall(pair, otherMillis, i);
       try {
         pair.bert.locks("a", "b").run(timeout, hold -> sleep(pair.bert, WORK));
       } catch (TimeoutException e) {
