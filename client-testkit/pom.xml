@@ -86,6 +86,30 @@
 
   <profiles>
     <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <!-- The packages that the module exports to all. -->
+              <sourceFileIncludes>
+                <sourceFileInclude>io/cornerstone/testkit/cluster/*.java</sourceFileInclude>
+                <sourceFileInclude>io/cornerstone/testkit/fault/*.java</sourceFileInclude>
+                <sourceFileInclude>io/cornerstone/testkit/history/*.java</sourceFileInclude>
+                <sourceFileInclude>io/cornerstone/testkit/history/client/*.java</sourceFileInclude>
+                <sourceFileInclude>io/cornerstone/testkit/junit/*.java</sourceFileInclude>
+                <sourceFileInclude>io/cornerstone/testkit/namespace/*.java</sourceFileInclude>
+                <sourceFileInclude>io/cornerstone/testkit/nemesis/*.java</sourceFileInclude>
+                <sourceFileInclude>io/cornerstone/testkit/simulation/*.java</sourceFileInclude>
+              </sourceFileIncludes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>tests</id>
       <activation>
         <property>
