@@ -119,6 +119,29 @@
 
   <profiles>
     <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <!-- The packages of the API. -->
+              <sourceFileIncludes>
+                <sourceFileInclude>io/cornerstone/cli/gateway/*.java</sourceFileInclude>
+                <sourceFileInclude>io/cornerstone/cli/proxy/*.java</sourceFileInclude>
+                <sourceFileInclude>io/cornerstone/cli/server/*.java</sourceFileInclude>
+              </sourceFileIncludes>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <id>tests</id>
       <activation>
         <property>
