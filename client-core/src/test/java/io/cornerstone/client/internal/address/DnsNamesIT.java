@@ -54,7 +54,7 @@ class DnsNamesIT {
             TlsFiles.DEFAULT.withTrustedCa(Path.of("ca.pem")));
     assertThatThrownBy(() -> names.lookUp(spec))
         .isInstanceOf(IOException.class)
-        .hasMessageContainingAll("_etcd-client-ssl._tcp.etcd.test", "TLS files");
+        .hasMessageContainingAll("_etcd-client-ssl._tcp.etcd.test", "needs TLS");
     dns.service("_etcd-client-ssl._tcp.etcd.test", "m2.etcd.test", 9);
     assertThat(names.lookUp(spec)).containsExactly(new Address.Tcp("m2.etcd.test", 9, true));
   }
