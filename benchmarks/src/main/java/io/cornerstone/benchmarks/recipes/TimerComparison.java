@@ -34,6 +34,7 @@ public final class TimerComparison {
         --earlier-runs N    whose deleted keys the store of etcd-old has (200000)
         --threads N         that run the handler (10, the default of db-scheduler)
         --prefetch N        timers that a tuned contestant takes beyond its threads (300)
+        --instances N       of ours in one JVM, each with its own connection and threads (1)
         --at-once N         timers that are due at the same time (10000)\
       """;
 
@@ -79,6 +80,7 @@ public final class TimerComparison {
   private final int atOnce;
   private final int threads;
   private final int prefetch;
+  private final int instances;
   private final int earlierRuns;
 
   private TimerComparison(String[] words) {
@@ -92,6 +94,7 @@ public final class TimerComparison {
                 "--at-once",
                 "--threads",
                 "--prefetch",
+                "--instances",
                 "--earlier-runs",
                 "--round-trip"),
             words);
@@ -104,6 +107,7 @@ public final class TimerComparison {
     this.atOnce = arguments.count("--at-once", 10_000);
     this.threads = arguments.count("--threads", 10);
     this.prefetch = arguments.count("--prefetch", 300);
+    this.instances = arguments.count("--instances", 1);
     this.earlierRuns = arguments.count("--earlier-runs", 200_000);
     for (Scheduler one : schedulers) {
       if (one.isOurs()) {
@@ -150,6 +154,7 @@ public final class TimerComparison {
               "-XX:+UseG1GC",
               LoadProcess.ONLY_ERRORS,
               "-Dprefetch=" + (one.isTuned() ? prefetch : 0),
+              "-Dinstances=" + instances,
               "-cp",
               one.isOurs() ? System.getProperty("java.class.path") : PEER_JAR.toString(),
               one.isOurs() ? CornerstoneTimers.class.getName() : PEER,
