@@ -38,6 +38,19 @@ final class ClaimedTimer {
   private final String id;
   private final String key;
   private final int deliveries;
+  private final Stored claimed;
+
+  /**
+   * The value of a timer's key, which is decoded only once.
+   *
+   * @param value empty if there is no such key
+   * @param state also empty if the value has an unknown format
+   */
+  private record Stored(Optional<Bytes> value, Optional<TimerState> state) {
+    Stored(Optional<Bytes> value) {
+      this(value, value.flatMap(TimerState::decode));
+    }
+  }
 
   /** The next state of a timer, and the count of deliveries that its item starts with. */
   record Next(TimerState state, DeliveryCount count) {
@@ -53,6 +66,7 @@ final class ClaimedTimer {
     this.id = delivery.itemId();
     this.key = TimerKeys.keyOf(id).orElse("");
     this.deliveries = delivery.deliveries();
+    this.claimed = new Stored(hold.body());
   }
 
   QueueHold hold() {
@@ -69,9 +83,7 @@ final class ClaimedTimer {
 
   /** Returns the state that the claim has read, if the claimed item is for the timer's next run. */
   Optional<TimerState> current() {
-    return hold.body()
-        .flatMap(TimerState::decode)
-        .filter(state -> ownsItem(state) && state.hasCurrentItem());
+    return claimed.state().filter(state -> ownsItem(state) && state.hasCurrentItem());
   }
 
   private boolean ownsItem(TimerState state) {
@@ -97,20 +109,21 @@ final class ClaimedTimer {
    */
   CompletableFuture<?> settle(Function<TimerState, Next> outcome, Runnable applied) {
     hold.expectDeletion();
-    return settle(hold.body(), outcome, applied);
+    return settle(claimed, outcome, applied);
   }
 
   private CompletableFuture<?> settle(
-      Optional<Bytes> stored, Function<TimerState, Next> outcome, Runnable applied) {
+      Stored stored, Function<TimerState, Next> outcome, Runnable applied) {
     Bytes state = keys.state(key);
     Op.Nested txn =
         new Op.Nested(hold.compares(), List.of(), List.of())
             .when(
                 stored
+                    .value()
                     .map(value -> Compare.value(state, Relation.EQUAL, value))
                     .orElseGet(() -> Compare.missing(state)))
             .then(Op.delete(hold.key()), Op.delete(keys.queue().ready(id)))
-            .then(stored.map(value -> writes(value, outcome)).orElse(List.of()))
+            .then(stored.value().isPresent() ? writes(stored, outcome) : List.of())
             .otherwise(new Op.Nested(hold.compares(), List.of(Op.get(state)), List.of()));
     return hold.commitEnd(txn)
         .thenCompose(Outcome::toFuture)
@@ -126,22 +139,23 @@ final class ClaimedTimer {
               } else if (!answer.nested(0).succeeded()) {
                 return hold.release(); // The item is lost, and this reports that its process lives.
               }
-              return settle(answer.nested(0).get(0).first().map(KeyValue::value), outcome, applied);
+              Optional<Bytes> changed = answer.nested(0).get(0).first().map(KeyValue::value);
+              return settle(new Stored(changed), outcome, applied);
             })
         .thenCompose(ended -> ended);
   }
 
-  private boolean takesOutcome(Optional<Bytes> stored) {
+  private boolean takesOutcome(Stored stored) {
     return stored
-        .flatMap(TimerState::decode)
+        .state()
         .filter(this::ownsItem)
         .flatMap(TimerState::item)
         .filter(item -> !item.isOutdated())
         .isPresent();
   }
 
-  private List<Op> writes(Bytes stored, Function<TimerState, Next> outcome) {
-    TimerState state = TimerState.decode(stored).orElse(null);
+  private List<Op> writes(Stored stored, Function<TimerState, Next> outcome) {
+    TimerState state = stored.state().orElse(null);
     if (state == null) {
       LOG.warn("a timer has an unknown format, and is left to others: timers={}", keys.name());
       hold.reportFailure();
