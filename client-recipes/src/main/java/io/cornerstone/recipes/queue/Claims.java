@@ -54,10 +54,9 @@ import org.slf4j.LoggerFactory;
  * has changed. So a repeated or delayed claim does not take the next item of its chain.
  */
 final class Claims<T> {
-  /** The most items that one transaction takes. */
+  /** The most items that one transaction takes, but see {@link ClaimSize}. */
   static final int BATCH_MAX = 32;
 
-  private static final int SPARE_MAX = 96;
   private static final int PAUSE_ATTEMPTS_MAX = 3;
   private static final long PAUSE_NANOS_MAX = Duration.ofMillis(20).toNanos();
   private static final long UNTRIED_NANOS_MAX = Duration.ofSeconds(1).toNanos();
@@ -75,7 +74,7 @@ final class Claims<T> {
   private final LocalRuns runs;
   private final Runnable wakeUp;
   private final RequestLimit moveLimit;
-  private final RequestLimit chainLimit;
+  private final ClaimSize size;
 
   /**
    * The due timers that the last read has found, and that no claim has tried yet. The next claim
@@ -90,9 +89,6 @@ final class Claims<T> {
   private Cursor cursor;
   private boolean hasWarned;
   private @Nullable Fence fence;
-
-  /** How many items other consumers are expected to take between a read and its claim. */
-  private int spare = 1;
 
   /** How many claims in a row were lost although no longer chain fits into a transaction. */
   private int defeats;
@@ -121,7 +117,7 @@ final class Claims<T> {
     this.wakeUp = () -> owner.execute(onMissed);
     this.delayed = new DelayedFront(client, layout, fleet::isLarge, wakeUp);
     this.moveLimit = new RequestLimit(layout.subject().name());
-    this.chainLimit = new RequestLimit(layout.subject().name());
+    this.size = new ClaimSize(spec);
     this.cursor = Cursor.start(floor.key());
   }
 
@@ -170,8 +166,7 @@ final class Claims<T> {
       this.worker = demand.worker();
       this.session = session;
       this.client = session.client();
-      int countMax = Math.max(1, chainLimit.itemsMax() / 2); // Two blocks must fit.
-      this.count = Math.min(demand.count(), countMax);
+      this.count = size.count(demand.count());
       this.startNanos = Environment.of(client).nanos();
       this.onResult = onResult;
     }
@@ -211,7 +206,7 @@ final class Claims<T> {
       readNanos = startNanos;
       int wanted =
           count
-              + spare
+              + size.spare()
               + demand.yieldsTo()
               + (layout.isOfTimers() ? ItemStateChange.TIMERS_MAX : 0);
       long now = spec.clock().millis();
@@ -327,7 +322,7 @@ final class Claims<T> {
         read(List.of());
       } else {
         offered = admitted;
-        claim(own, chainLimit.cut(admitted));
+        claim(own, size.cut(admitted));
       }
     }
 
@@ -338,7 +333,7 @@ final class Claims<T> {
               .toList();
       List<Bytes> slots = places.stream().map(ContenderKey::key).toList();
       PutOptions attached = PutOptions.DEFAULT.withLease(session.leaseId());
-      int links = layout.isOfTimers() ? count + spare : candidates.size();
+      int links = layout.isOfTimers() ? count + size.spare() : candidates.size();
       List<KeyValue> fitting =
           candidates.stream()
               .limit(Math.min(links, ClaimChain.candidatesMax(slots.size())))
@@ -370,7 +365,7 @@ final class Claims<T> {
       fence = new Fence(own.place(), answer.revision());
       List<Won> won = chain.won(answer.nested(1), answer.revision());
       spec.recent().note(answer.revision());
-      adapt(chain, won);
+      size.adapt(chain, won);
       if (layout.isOfTimers() && !won.isEmpty()) {
         untried =
             offered.stream()
@@ -383,8 +378,7 @@ final class Claims<T> {
 
     private void notClaimed(
         ClaimChain chain, List<ContenderKey> places, Throwable failure, Outcome<?> outcome) {
-      if (outcome instanceof Outcome.NotApplied
-          && chainLimit.lowerAfter(failure, chain.candidates().size())) {
+      if (outcome instanceof Outcome.NotApplied && size.lowerAfter(failure, chain)) {
         finish(places, List.of());
       } else if (outcome instanceof Outcome.NotApplied && failure instanceof EtcdException) {
         places.forEach(ContenderKey::abandon);
@@ -394,22 +388,12 @@ final class Claims<T> {
       }
     }
 
-    /** Chains grow quickly with the competition, and shrink slowly. */
-    private void adapt(ClaimChain chain, List<Won> won) {
-      int lost =
-          won.isEmpty()
-              ? 2 * chain.candidates().size()
-              : chain.candidates().indexOf(won.get(0).entry());
-      spare = Math.min(SPARE_MAX, Math.max(2 * lost, Math.max(1, spare - 1)));
-    }
-
     /**
      * Only two full batches fit into a chain, so of more consumers that read at the same time some
      * lose. They pause for about as long as the others need, and do not repeat the collision.
      */
     private void pauseIfCrowded(ClaimChain chain, List<Won> won, Runnable next) {
-      int fitting = Math.min(chainLimit.itemsMax(), ClaimChain.candidatesMax(chain.slots().size()));
-      boolean isFull = chain.candidates().size() == fitting;
+      boolean isFull = size.isFull(chain);
       defeats = won.isEmpty() && isFull ? Math.min(PAUSE_ATTEMPTS_MAX, defeats + 1) : 0;
       if (defeats == 0) {
         next.run();

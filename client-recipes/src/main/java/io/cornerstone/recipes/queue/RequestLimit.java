@@ -29,11 +29,13 @@ final class RequestLimit {
     return items.subList(0, Math.min(itemsMax, items.size()));
   }
 
+  static boolean isTooLong(Throwable failure) {
+    return Failures.is(failure, EtcdError.TOO_MANY_OPS) || Failures.isTooLarge(failure);
+  }
+
   /** Lowers the limit if a request with so many items was too long, and returns whether it has. */
   boolean lowerAfter(Throwable failure, int items) {
-    boolean isTooLong =
-        Failures.is(failure, EtcdError.TOO_MANY_OPS) || Failures.isTooLarge(failure);
-    if (!isTooLong || items <= 1) {
+    if (!isTooLong(failure) || items <= 1) {
       return false;
     }
     itemsMax = items / 2;

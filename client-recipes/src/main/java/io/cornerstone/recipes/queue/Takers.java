@@ -266,10 +266,7 @@ final class Takers<T> implements TakerLine.Listener {
     }
     // The read says nothing about the time of callers that come while it is under way.
     List<Caller<?>> present = callers.stream().filter(caller -> !caller.canWait).toList();
-    int count =
-        Math.min(
-            Claims.BATCH_MAX,
-            callers.stream().limit(Claims.BATCH_MAX).mapToInt(c -> c.count).sum());
+    int count = callers.stream().limit(ClaimSize.LARGE).mapToInt(c -> c.count).sum();
     CompletableFuture<Void> attempt = new ParkingFuture<>();
     attempts.removeIf(CompletableFuture::isDone);
     attempts.add(attempt);

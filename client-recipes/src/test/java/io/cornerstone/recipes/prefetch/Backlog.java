@@ -141,6 +141,10 @@ final class Backlog {
     return world.await(client().kv().get(keys.allReady(), GetOptions.DEFAULT)).count();
   }
 
+  ClaimSizes watchClaims() {
+    return new ClaimSizes(client(), keys);
+  }
+
   Client client() {
     return producer.client();
   }
