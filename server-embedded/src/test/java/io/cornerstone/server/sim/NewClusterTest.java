@@ -18,6 +18,7 @@ class NewClusterTest {
 
   /** Cuts the power of all members and forces a new cluster with one of them. */
   private void force(SimMember left) {
+    world.run(SimWorld.SECOND); // During a slow sync, the others can commit what it would lose.
     world.members().forEach(member -> member.crash(true));
     left.startForced();
     story.await("it leads", () -> story.leader() == left);
