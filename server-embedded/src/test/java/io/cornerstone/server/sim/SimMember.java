@@ -233,10 +233,11 @@ final class SimMember {
     if (kind == SimFaults.Kind.SYNC) {
       scheduler.passSyncTime();
     }
-    final int oneOf =
+    final boolean isBeingForced = life == null && origin.forcesNewCluster();
+    final int usual =
         !scheduler.isRunning("snapshot") ? 2000 : kind == SimFaults.Kind.DELETE ? 5 : 40;
+    final int oneOf = isBeingForced ? 1 : usual; // A forced start is rare, and has few changes.
     if (kind.isChange() && !isDamaged() && !isTampered && world.random().nextInt(oneOf) == 0) {
-      final boolean isBeingForced = life == null && origin.forcesNewCluster();
       world.oracles().checkOpens(this, used.crash(world.random()), isBeingForced);
     }
   }
