@@ -321,7 +321,10 @@ final class SimMember {
     readsAnswered++;
   }
 
-  /** As a real store, it knows its last term also if a crash has left it ahead of the log. */
+  /**
+   * A crash can leave the state ahead of the commit index, which {@link RaftCore} allows. A real
+   * member raises that index when it starts.
+   */
   private SnapshotMeta snapshot(RaftCore running) {
     long term =
         applied > running.status().commitIndex()
