@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failed simulation run: the violated condition, the command that replays the seed, and the last
+ * A failed simulation run: the violated condition, the option that replays the seed, and the last
  * events.
  */
 final class SimFailure extends AssertionError {
@@ -15,9 +15,7 @@ final class SimFailure extends AssertionError {
         what
             + "\nseed "
             + seed
-            + "; replay with: mvn -q -ntp test -Dquick -pl server-embedded -am"
-            + " -Dsurefire.failIfNoSpecifiedTests=false -Dtest=ClusterSimulationTest"
-            + " -Dcornerstone.seed="
+            + "; replay this test with -Dcornerstone.seed="
             + seed
             + "\nlast events:\n  "
             + String.join("\n  ", trace),
