@@ -14,6 +14,7 @@ import io.cornerstone.recipes.lock.ReadWriteLock;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.simulation.ExactLinks;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
@@ -172,6 +173,7 @@ class RoundTripsTest {
     Stage(World world) {
       SimulatedEtcd.only(Difference.KEYS_ONLY_WITHOUT_LEASES); // The one that can cost reads.
       this.world = world;
+      RareDelays.switchOff(world);
       cluster = world.cluster(1);
       anna = Coordinator.of(connect("anna"));
       bert = Coordinator.of(connect("bert"));
@@ -206,7 +208,7 @@ class RoundTripsTest {
       world.await("the turns", () -> turns >= end);
     }
 
-    /** Takes the median, which leaves out the first call and the rare slow syncs. */
+    /** Takes the median, which leaves out the first call. */
     void assertTrips(int expected, Call call) throws Exception {
       double[] trips = new double[REPEATS];
       for (int i = 0; i < REPEATS; i++) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.SimulatedEtcd;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedMember;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.Traffic.Counts;
@@ -125,6 +126,7 @@ class FleetCostTest {
       Simulation.run(
           1,
           world -> {
+            RareDelays.switchOff(world);
             SimulatedEtcd.only(); // The requests are counted.
             new Run(row, new Fleet(world), size).measure();
           });
@@ -161,7 +163,7 @@ class FleetCostTest {
       check("rest", flat(0, 0), 1);
 
       int units = row.recipe().work(use);
-      fleet.advance(1_000);
+      fleet.advance(1_100); // A leader that has resigned pauses for a second by its own clock.
       Counts unit = check("unit", row.unit(), units);
       Integer watchRequests = WATCH_REQUESTS.get(row.recipe());
       if (watchRequests != null && size > 32) {

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.Simulation;
 import java.util.Collections;
 import java.util.List;
@@ -120,6 +121,7 @@ class LargeQueueSimulationTest {
   void allConsumersWorkWithinASecondOfABurst(int hung) {
     run(
         rig -> {
+          RareDelays.switchOff(rig.world);
           rig.addHung(hung);
           rig.add(CONSUMERS);
           rig.workMillis = 3_000;
@@ -134,6 +136,7 @@ class LargeQueueSimulationTest {
   void delayedItemsAreOnTimeWhileTheFrontChanges() {
     run(
         rig -> {
+          RareDelays.switchOff(rig.world);
           rig.add(CONSUMERS);
           rig.workMillis = 60L * lanes;
           for (int i = 0; i < ITEMS; i++) {
@@ -178,6 +181,7 @@ class LargeQueueSimulationTest {
   void foreignKeysInTheLineTakeNoPlaces() {
     run(
         rig -> {
+          RareDelays.switchOff(rig.world);
           for (int i = 0; i < 40; i++) {
             Bytes key = rig.keys.takersInLine().concat(Bytes.of("" + i));
             rig.world.await(rig.fleet.user.client().kv().put(key, Bytes.EMPTY));

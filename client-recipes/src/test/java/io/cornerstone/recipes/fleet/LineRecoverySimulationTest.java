@@ -3,6 +3,7 @@ package io.cornerstone.recipes.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedBackup;
 import io.cornerstone.testkit.simulation.SimulatedMember;
 import io.cornerstone.testkit.simulation.Simulation;
@@ -27,6 +28,7 @@ class LineRecoverySimulationTest {
           QueueFleet rig = new QueueFleet(world, false, 1);
           rig.add(consumers);
           fault.run(rig);
+          RareDelays.switchOff(world); // The waits and the turns are exact.
           rig.workers.clear();
           rig.putOneByOne(consumers + 4);
           assertThat(rig.longestWait()).isLessThan(WAIT_MILLIS_MAX);

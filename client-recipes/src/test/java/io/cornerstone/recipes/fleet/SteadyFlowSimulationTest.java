@@ -3,6 +3,7 @@ package io.cornerstone.recipes.fleet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.recipes.SimulatedEtcd;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.Traffic.Counts;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ class SteadyFlowSimulationTest {
     Simulation.run(
         1,
         world -> {
+          RareDelays.switchOff(world);
           SimulatedEtcd.only(); // The requests are counted.
           QueueFleet rig = new QueueFleet(world, false, 1);
           rig.add(CONSUMERS);

@@ -53,6 +53,7 @@ class TakingTurnsSimulationTest {
         isOfTimers,
         LANES,
         rig -> {
+          RareDelays.switchOff(rig.world);
           rig.add(size);
           rig.workMillis = LONG_MILLIS;
           rig.putOneByOne(items);

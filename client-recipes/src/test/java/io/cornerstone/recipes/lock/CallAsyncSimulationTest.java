@@ -14,6 +14,7 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
@@ -227,6 +228,7 @@ class CallAsyncSimulationTest {
     run(
         Kind.MUTEX,
         rig -> {
+          RareDelays.switchOff(rig.world); // During a slow request, the hold would watch its key.
           var result =
               new Mutex(rig.session, "a")
                   .withDelayAfterLoss(MOMENT)

@@ -8,6 +8,7 @@ import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
@@ -58,6 +59,7 @@ class CountedWaitersSimulationTest {
     Simulation.run(
         seeds,
         world -> {
+          RareDelays.switchOff(world); // Each step must end within CALM.
           SimulatedCluster cluster = world.cluster(1);
           SimulatedProcess waiting = world.process("waiter");
           Session holders = world.await(Session.open(cluster.newClient()));

@@ -8,6 +8,7 @@ import io.cornerstone.recipes.SimulatedEtcd;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.simulation.ExactLinks;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
@@ -24,8 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LockCostTest {
   private static final int HAND_OVERS = 120;
 
-  /** The simulation delays a few syncs for so long that a hold begins to watch its key. */
-  private static final Offset<Double> RARE = Offset.offset(0.25);
+  private static final Offset<Double> MARGIN = Offset.offset(0.25);
 
   @ParameterizedTest
   @CsvSource({"1, 2, 0, 0", "3, 2, 0, 3", "8, 2, 0, 8", "12, 3, 2, 4", "60, 3, 2, 4"})
@@ -33,6 +33,7 @@ class LockCostTest {
     Simulation.run(
         1,
         world -> {
+          RareDelays.switchOff(world);
           SimulatedEtcd.only(); // The requests are counted.
           SimulatedCluster cluster = world.cluster(1);
           cluster.awaitReady();
@@ -47,9 +48,9 @@ class LockCostTest {
           handOver(world, all, HAND_OVERS);
 
           Cost after = cost(world, all);
-          assertThat(after.watchers() - before.watchers()).isCloseTo(watchers, RARE);
-          assertThat(after.requests() - before.requests()).isCloseTo(requests, RARE);
-          assertThat(after.events() - before.events()).isCloseTo(events, RARE);
+          assertThat(after.watchers() - before.watchers()).isCloseTo(watchers, MARGIN);
+          assertThat(after.requests() - before.requests()).isCloseTo(requests, MARGIN);
+          assertThat(after.events() - before.events()).isCloseTo(events, MARGIN);
         });
   }
 

@@ -6,6 +6,7 @@ import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
@@ -61,6 +62,7 @@ class ResizedSemaphoreSimulationTest {
     Simulation.run(
         low,
         world -> {
+          RareDelays.switchOff(world); // Each step must end within CALM.
           SimulatedCluster cluster = world.cluster(1);
           Session first = world.await(Session.open(cluster.newClient()));
           Session second = world.await(Session.open(cluster.newClient()));

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.partitions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
@@ -42,9 +43,10 @@ class RateSimulationTest {
           world.advance(Duration.ofSeconds(20));
           load.checkRate();
 
+          // With a small burst, the permits of a moment in which the disk is slow are lost.
+          RareDelays.switchOff(world);
           load.grants.clear();
           world.advance(Duration.ofSeconds(10));
-          // With a small burst, the permits of a moment in which the disk is slow are lost.
           assertThat(load.grants).hasSizeGreaterThan(70);
           assertThat(load.grants).extracting(Grant::app).containsAll(load.apps);
         });
@@ -57,6 +59,7 @@ class RateSimulationTest {
       Simulation.run(
           1,
           world -> {
+            RareDelays.switchOff(world);
             Load load = new Load(world, 1, 10 * scale, 10 * scale);
             for (int i = 0; i < 4; i++) {
               load.start(scale);
@@ -84,6 +87,7 @@ class RateSimulationTest {
     Simulation.run(
         1,
         world -> {
+          RareDelays.switchOff(world);
           Load load = new Load(world, 1, 400, 400);
           load.start(1);
           load.apps.get(0).delayRequests(30);
@@ -115,6 +119,7 @@ class RateSimulationTest {
     Simulation.run(
         1,
         world -> {
+          RareDelays.switchOff(world);
           Load load = new Load(world, 3, 100, 100);
           var unused = load.cluster.awaitLeader();
           for (int i = 0; i < 20; i++) {

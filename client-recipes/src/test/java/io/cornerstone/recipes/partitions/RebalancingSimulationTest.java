@@ -10,6 +10,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.internal.layout.PartitionKeys;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +58,7 @@ class RebalancingSimulationTest {
         3,
         26,
         (fleet, apps) -> {
+          RareDelays.switchOff(fleet.world);
           fleet.stopMillis = app -> 600;
           Duration twoStops = Duration.ofMillis(1200); // A move that waits for another takes this.
           long saved = fleet.savedCheckpoints();
@@ -94,6 +96,7 @@ class RebalancingSimulationTest {
         3,
         12,
         (fleet, apps) -> {
+          RareDelays.switchOff(fleet.world); // The moves are timed.
           App draining = apps.get(0); // With a service, it keeps working for half a second.
           draining.coordinator.service("shop", Codec.UTF8).register("here");
           fleet.terminate(draining);
@@ -128,6 +131,7 @@ class RebalancingSimulationTest {
         2,
         12,
         (fleet, apps) -> {
+          RareDelays.switchOff(fleet.world); // The moves are timed.
           fleet.excused.add(apps.get(0));
           fleet.stopMillis = app -> app == apps.get(0) ? 20_000 : 0;
           App third = fleet.startWithTask(12);
@@ -222,6 +226,7 @@ class RebalancingSimulationTest {
         2,
         4,
         (fleet, apps) -> {
+          RareDelays.switchOff(fleet.world); // The moves are timed.
           fleet.stopMillis = app -> fleet.world.random().nextInt(500);
           App next = fleet.startWithTask(6);
           fleet.terminate(apps.get(0));

@@ -16,6 +16,7 @@ import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
 import io.cornerstone.recipes.schedule.Instance;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +43,7 @@ class PrefetchSimulationTest {
   /** A worker with one handler. After the quick runs, it blocks until the gate opens. */
   private record Blocked(Instance instance, Registration worker, CompletableFuture<Void> gate) {
     static Blocked start(Backlog backlog, QueueOptions options) {
+      RareDelays.switchOff(backlog.world); // The window and the waits are exact.
       Instance instance = backlog.start("blocked");
       CompletableFuture<Void> gate = new CompletableFuture<>();
       Registration worker =

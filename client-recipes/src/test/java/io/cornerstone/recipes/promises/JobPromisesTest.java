@@ -8,6 +8,7 @@ import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -138,6 +139,7 @@ class JobPromisesTest {
   void aJobThatIsClosedWhileItCatchesUpLeavesTheRestToOthers() {
     Scene.run(
         scene -> {
+          RareDelays.switchOff(scene.world);
           Schedule schedule = Schedule.every(Duration.ofSeconds(1));
           JobOptions options = JobOptions.DEFAULT.withCatchUp(1_000);
           List<Long> seconds = new ArrayList<>();

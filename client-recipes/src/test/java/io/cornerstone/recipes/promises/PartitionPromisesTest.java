@@ -9,6 +9,7 @@ import io.cornerstone.recipes.PartitionHold;
 import io.cornerstone.recipes.Partitions;
 import io.cornerstone.recipes.partitions.App;
 import io.cornerstone.recipes.queue.QueueOptions;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -97,6 +98,7 @@ class PartitionPromisesTest {
   void anEmptyCheckpointOutlastsARefusedOneAndReachesTheNextOwner() {
     Scene.run(
         scene -> {
+          RareDelays.switchOff(scene.world);
           Partitions first =
               listen(
                   scene.anna,
@@ -118,6 +120,7 @@ class PartitionPromisesTest {
   void aConversionWhoseResultIsTooLargeKeepsTheEarlierCheckpoints() {
     Scene.run(
         scene -> {
+          RareDelays.switchOff(scene.world);
           Partitions first =
               listen(
                   scene.anna,

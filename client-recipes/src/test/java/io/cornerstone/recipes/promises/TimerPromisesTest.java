@@ -14,6 +14,7 @@ import io.cornerstone.recipes.TimerStatus;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.partitions.App;
 import io.cornerstone.recipes.queue.QueueOptions;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +40,7 @@ class TimerPromisesTest {
   void aClosedHandlerFinishesItsRunAndLeavesTheBacklog(boolean fromInside) {
     Scene.run(
         scene -> {
+          RareDelays.switchOff(scene.world);
           for (int i = 0; i < 20; i++) {
             timers(scene.bert).set("k" + i, now(scene), "");
           }

@@ -11,6 +11,7 @@ import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.queue.internal.line.LineView;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
 import java.time.Duration;
@@ -73,6 +74,7 @@ class ConsumerCostTest {
     Simulation.run(
         1,
         world -> {
+          RareDelays.switchOff(world);
           SimulatedEtcd.only(); // The requests are counted.
           test.accept(new Bench(world));
         });

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.recipes.queue.internal.scan.ItemStateChange;
 import io.cornerstone.recipes.recovery.CapturedLog;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,7 @@ class ReplayTest {
     QueueRig.run(
         ONCE,
         rig -> {
+          RareDelays.switchOff(rig.world);
           List<String> letters = bury(rig, 45);
           List<String> runs = new ArrayList<>();
           var unused =

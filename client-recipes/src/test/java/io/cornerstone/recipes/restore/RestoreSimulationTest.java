@@ -22,6 +22,7 @@ import io.cornerstone.recipes.discovery.ServiceView;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedBackup;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedMember;
@@ -255,6 +256,7 @@ class RestoreSimulationTest {
     Simulation.run(
         1,
         world -> {
+          RareDelays.switchOff(world); // The reset of the connection must come before the put.
           SimulatedCluster cluster = world.cluster(1);
           SessionKeeper sessions = SessionKeeper.start(cluster.newClient(), Duration.ofHours(1));
           WorkQueue<String> jobs = new WorkQueue<>(sessions, "jobs", Codec.UTF8);

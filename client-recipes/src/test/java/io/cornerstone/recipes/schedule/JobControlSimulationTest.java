@@ -13,6 +13,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -193,6 +194,7 @@ class JobControlSimulationTest {
   void aCallRightAfterTheDeletionOfAllKeysSaysThatTheJobComesBack() {
     Stage.run(
         stage -> {
+          RareDelays.switchOff(stage.world); // The call must come before the new registration.
           CoordinatedJob job =
               stage.start("a", "01 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
           for (ThrowingCallable call :

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
  */
 class DeadProcessSimulationTest {
   private static final int SEEDS = 3;
-  private static final Duration TTL = Duration.ofSeconds(90);
-  private static final Duration SETTLING = Duration.ofMillis(300);
+  private static final Duration TTL = Duration.ofMinutes(5);
+  private static final Duration SETTLING = Duration.ofSeconds(2); // Outlasts the rare delays.
   private static final String NAME = "job";
 
   /** Each lock as a number of units, of which a small or a large request takes some. */

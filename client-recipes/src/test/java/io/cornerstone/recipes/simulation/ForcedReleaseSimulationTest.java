@@ -21,6 +21,7 @@ import io.cornerstone.recipes.election.Leadership;
 import io.cornerstone.recipes.internal.contention.ReleaseRequests;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
@@ -253,6 +254,7 @@ class ForcedReleaseSimulationTest {
   /** Cancels a request whose write has no response. Completing the result sends the withdrawal. */
   private static CompletableFuture<Void> cancelInDoubt(
       Scene scene, TappedClient tapped, Mutex mutex) {
+    RareDelays.switchOff(scene.world); // The attempts are timed.
     for (int attempt = 0; attempt < 3; attempt++) {
       tapped.failNext("commit", CONNECTION_LOST);
     }

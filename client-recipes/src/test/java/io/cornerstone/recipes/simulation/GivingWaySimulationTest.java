@@ -11,6 +11,7 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -88,6 +89,7 @@ class GivingWaySimulationTest {
   void transfersGoOnBesideInstancesThatNest(int nesting, int joint) {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           Bank bank = new Bank(pair);
           Duration start = now(pair);
           long revision = pair.revision();
@@ -148,6 +150,7 @@ class GivingWaySimulationTest {
   void manyThreadsThatShareFewAccountsDoNotStallLongerAndLonger() {
     Pair.run(
         pair -> {
+          RareDelays.switchOff(pair.world);
           Bank bank = new Bank(pair);
           Duration start = now(pair);
           var random = Environment.of(pair.admin).random();

@@ -12,6 +12,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.internal.layout.WaitNote;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,15 @@ import org.junit.jupiter.api.Test;
 class HandedOverHoldsSimulationTest {
   private static final Duration SHORT_WAIT = Duration.ofMillis(400);
   private static final Duration LONG_WAIT = SECOND;
+
+  /** A rare delay would turn a short wait into a long one. */
+  private static void run(Pair.Script script) {
+    Pair.run(
+        pair -> {
+          RareDelays.switchOff(pair.world);
+          script.run(pair);
+        });
+  }
 
   private static CoordinatedHold acquire(Pair pair, String name) throws Exception {
     return pair.anna.lock(name).acquire(WAIT);
@@ -77,7 +87,7 @@ class HandedOverHoldsSimulationTest {
 
   @Test
   void aThreadThatHasHandedOverNotesOnlyItsOtherKindsOfHolds() {
-    Pair.run(
+    run(
         pair -> {
           handOver(pair, acquire(pair, "a"));
 
@@ -90,7 +100,7 @@ class HandedOverHoldsSimulationTest {
 
   @Test
   void aHoldThatStaysOpenThroughALongWaitIsNotedAndSoAreLaterOnes() {
-    Pair.run(
+    run(
         pair -> {
           handOver(pair, acquire(pair, "a"));
           CoordinatedHold outer = acquire(pair, "outer");
@@ -103,7 +113,7 @@ class HandedOverHoldsSimulationTest {
 
   @Test
   void aLongWaitIsNoNestingIfItOutlastsTheHoldOrIsForThatLock() {
-    Pair.run(
+    run(
         pair -> {
           handOver(pair, acquire(pair, "a"));
           var worker = closeLater(pair, acquire(pair, "a"), SHORT_WAIT);
@@ -120,7 +130,7 @@ class HandedOverHoldsSimulationTest {
 
   @Test
   void theHabitBelongsToOneThreadAndOutlastsItsSession() {
-    Pair.run(
+    run(
         pair -> {
           handOver(pair, acquire(pair, "a"));
           pair.endSessionOf(pair.anna);
@@ -134,7 +144,7 @@ class HandedOverHoldsSimulationTest {
 
   @Test
   void aThreadThatHasNestedGoesOnNotingAfterAHandOver() {
-    Pair.run(
+    run(
         pair -> {
           nest(pair);
           handOver(pair, acquire(pair, "a"));
@@ -145,7 +155,7 @@ class HandedOverHoldsSimulationTest {
 
   @Test
   void aThreadThatHasHandedOverNotesAgainAfterItsFirstNesting() {
-    Pair.run(
+    run(
         pair -> {
           handOver(pair, acquire(pair, "a"));
           nest(pair);
@@ -156,7 +166,7 @@ class HandedOverHoldsSimulationTest {
 
   @Test
   void anOwnReleaseIsNoNestingWithoutARequestForAnotherLock() {
-    Pair.run(
+    run(
         pair -> {
           CoordinatedHold earlier = acquire(pair, "a");
           CoordinatedHold rejected = acquire(pair, "b");
@@ -171,7 +181,7 @@ class HandedOverHoldsSimulationTest {
 
   @Test
   void onlyTheFirstReleaseOfAHoldCounts() {
-    Pair.run(
+    run(
         pair -> {
           CoordinatedHold hold = acquire(pair, "a");
           acquire(pair, "b").close();
@@ -184,7 +194,7 @@ class HandedOverHoldsSimulationTest {
 
   @Test
   void anOwnReleaseALossAndAPermitAreNoHandOver() {
-    Pair.run(
+    run(
         pair -> {
           pair.world.await(acquire(pair, "a").release());
           CoordinatedHold lost = acquire(pair, "a");

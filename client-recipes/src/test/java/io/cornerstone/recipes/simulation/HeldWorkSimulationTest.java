@@ -21,6 +21,7 @@ import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
@@ -96,6 +97,7 @@ class HeldWorkSimulationTest {
   void aTakeOverWaitsForTheWorkOfTheLeader() {
     run(
         scene -> {
+          RareDelays.switchOff(scene.world);
           SlowToStop work = scene.work(TIME_TO_STOP);
           var unused = scene.lead(work);
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.recipes.CoordinatedDoubleBarrier;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedBackup;
 import java.time.Duration;
 import java.util.List;
@@ -151,20 +152,22 @@ class UnfinishedRoundsSimulationTest {
   @Test
   void allMembersCanStopWaitingAtOnce() {
     Pair.run(
-        pair ->
-            List.of(pair.anna, pair.bert).stream()
-                .map(
-                    member ->
-                        onThread(
-                            member,
-                            () -> {
-                              for (int i = 0; i < 5; i++) {
-                                interruptedRound(member);
-                                step(member).run(SECOND, () -> {});
-                              }
-                            }))
-                .toList()
-                .forEach(pair.world::await));
+        pair -> {
+          RareDelays.switchOff(pair.world);
+          List.of(pair.anna, pair.bert).stream()
+              .map(
+                  member ->
+                      onThread(
+                          member,
+                          () -> {
+                            for (int i = 0; i < 5; i++) {
+                              interruptedRound(member);
+                              step(member).run(SECOND, () -> {});
+                            }
+                          }))
+              .toList()
+              .forEach(pair.world::await);
+        });
   }
 
   @Test

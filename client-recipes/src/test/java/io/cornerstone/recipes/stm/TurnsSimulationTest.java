@@ -125,6 +125,7 @@ class TurnsSimulationTest {
   void aBurstTakesTurnsAgainAfterAllItsBodiesHaveStalled() {
     simulate(
         bank -> {
+          RareDelays.switchOff(bank.world);
           CompletableFuture<Void> resumed = new CompletableFuture<>();
           Environment.of(bank.client).after(Duration.ofSeconds(10), () -> resumed.complete(null));
           bank.commitAll(200, i -> withSecondAttemptAfter(bank, () -> resumed));

@@ -12,6 +12,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.schedule.Instance;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ class TimerBurstSimulationTest {
   void fewClaimsNeedARead(int instances) {
     Stage.run(
         stage -> {
+          RareDelays.switchOff(stage.world);
           stage.setMany("due", COUNT, SOON);
           List<TappedClient> taps =
               IntStream.range(0, instances).mapToObj(i -> handle(stage, 1, timer -> {})).toList();
@@ -47,6 +49,7 @@ class TimerBurstSimulationTest {
   void retriesNeedNoReadEach() {
     Stage.run(
         stage -> {
+          RareDelays.switchOff(stage.world);
           stage.setMany("due", 50, SOON);
           Instance failing =
               stage.handle(

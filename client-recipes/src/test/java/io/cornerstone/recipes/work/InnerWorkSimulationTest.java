@@ -13,6 +13,7 @@ import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.partitions.App;
 import io.cornerstone.recipes.work.SimulatedWorker.Threads;
 import io.cornerstone.recipes.work.WorkKind.Limits;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
@@ -85,6 +86,7 @@ class InnerWorkSimulationTest {
     Simulation.run(
         1,
         world -> {
+          RareDelays.switchOff(world); // All inner work must begin before the stop.
           SimulatedCluster cluster = world.cluster(1);
           SimulatedWorker app = start(world, cluster, Threads.PLATFORM);
           Coordinator other = Coordinator.of(world.process("other").connect(cluster));
@@ -186,6 +188,7 @@ class InnerWorkSimulationTest {
     Simulation.run(
         1,
         world -> {
+          RareDelays.switchOff(world); // Inner work must begin before its interrupt.
           SimulatedWorker app = start(world, world.cluster(1), threads);
           begin(world, app, WorkKind.JOB, LIMITED, () -> work.run(app));
           world.advance(Duration.ofSeconds(10));
