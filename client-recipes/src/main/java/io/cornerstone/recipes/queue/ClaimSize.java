@@ -1,17 +1,20 @@
 package io.cornerstone.recipes.queue;
 
+import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.text.SizeErrors;
 import io.cornerstone.recipes.queue.ClaimChain.Won;
 import io.cornerstone.recipes.queue.internal.scan.ItemStateChange;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How many items the next claim of a consumer takes, and how many more it names as a reserve
  * against rivals. Belongs to the executor of {@link Takers}.
  *
  * <p>A <i>large</i> claim takes more than {@link Claims#BATCH_MAX} items, which leaves no room for
- * a reserve. So only a consumer that has not lost an item for a while sends one. It is also only
- * for timers with a prefetch: their payloads are small, and a proxy may limit the response.
+ * a reserve. So a consumer sends none while its reserve is above the minimum. It is only for timers
+ * with a prefetch, whose payloads are bounded, and it ends for good if a limit refuses it.
  */
 final class ClaimSize {
   /** Two large claims take the timers that one request has made ready. */
@@ -59,6 +62,13 @@ final class ClaimSize {
             ? 2 * chain.candidates().size()
             : chain.candidates().indexOf(won.get(0).entry());
     spare = Math.min(SPARE_MAX, Math.max(2 * lost, Math.max(SPARE_MIN, spare - 1)));
+  }
+
+  /** Ends the large claims if a response was too large, since each would need a recovery. */
+  void noteDoubt(@Nullable IndeterminateException doubt) {
+    if (doubt != null && SizeErrors.isResponseTooLarge(doubt)) {
+      allowsLarge = false;
+    }
   }
 
   /** Makes the next claims smaller if this one was too long, and returns whether it has. */

@@ -350,10 +350,12 @@ final class Claims<T> {
               .otherwise(slots.stream().map(Op::get).toList());
       await(
           Retry.outcome(client, txn::commit, this::isOver),
-          outcome ->
-              outcome.accept(
-                  answer -> claimed(own, chain, places, answer),
-                  failure -> notClaimed(chain, places, failure, outcome)),
+          outcome -> {
+            size.noteDoubt(outcome.doubt());
+            outcome.accept(
+                answer -> claimed(own, chain, places, answer),
+                failure -> notClaimed(chain, places, failure, outcome));
+          },
           failure -> revoke(places, failure));
     }
 

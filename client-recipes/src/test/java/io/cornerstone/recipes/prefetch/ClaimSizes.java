@@ -35,6 +35,11 @@ final class ClaimSizes {
     return List.copyOf(byRevision.values());
   }
 
+  /** The number of claims that have taken more than 32 items. */
+  long large() {
+    return all().stream().filter(size -> size > 32).count();
+  }
+
   int largest() {
     return all().stream().mapToInt(Integer::intValue).max().orElse(0);
   }

@@ -13,6 +13,7 @@ import io.cornerstone.testkit.simulation.RareDelays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,31 +66,44 @@ class LargeClaimSimulationTest {
           backlog.awaitRuns(2 * COUNT);
           assertThat(backlog.runs).doesNotHaveDuplicates();
           assertThat(shares).hasSize(3);
-          assertThat(claims.all().stream().filter(size -> size > 32))
-              .hasSizeLessThan(claims.all().size() / 10);
+          assertThat(claims.large()).isLessThan(claims.all().size() / 10);
         });
   }
 
   @Test
   void aLostAnswerLosesAndRepeatsNoTimer() {
+    runWithLostAnswers(
+        StatusCode.UNAVAILABLE, "no response", large -> assertThat(large).isGreaterThan(1));
+  }
+
+  /** Each further one would be lost too, and need a recovery. */
+  @Test
+  void aResponseThatIsTooLargeForAProxyEndsThem() {
+    runWithLostAnswers(
+        StatusCode.RESOURCE_EXHAUSTED,
+        "grpc: received message larger than max (905000 vs. 786432)",
+        large -> assertThat(large).isLessThanOrEqualTo(1));
+  }
+
+  private static void runWithLostAnswers(
+      StatusCode code, String text, LongConsumer checkLargeClaims) {
     Backlog.run(
         Kind.TIMERS,
         backlog -> {
-          backlog.add(200);
+          backlog.add(400);
           ClaimSizes claims = backlog.watchClaims();
           TappedClient tapped = new TappedClient(backlog.cluster.newClient());
           for (int i = 0; i < 20; i++) {
-            tapped.loseNextAnswer(
-                "commit", new IndeterminateException(StatusCode.UNAVAILABLE, null, "lost"));
+            tapped.loseNextAnswer("commit", new IndeterminateException(code, null, text));
             tapped.beforeNext("commit", () -> {});
           }
 
           backlog.handle(Coordinator.of(tapped.client()), prefetch(1), 200, number -> {});
 
-          backlog.awaitRuns(200);
+          backlog.awaitRuns(400);
           backlog.pass(5_000);
-          assertThat(claims.largest()).isEqualTo(55);
-          assertThat(backlog.runs).hasSize(200).allMatch(run -> run.attempt() == 1);
+          checkLargeClaims.accept(claims.large());
+          assertThat(backlog.runs).hasSize(400).allMatch(run -> run.attempt() == 1);
           assertThat(backlog.left()).isZero();
         });
   }
@@ -103,7 +117,7 @@ class LargeClaimSimulationTest {
           ClaimSizes claims = backlog.watchClaims();
           Instance first = backlog.start("first");
           backlog.handle(first.coordinator(), prefetch(300), 40, number -> {});
-          backlog.world.await("a large claim", () -> claims.largest() > 32);
+          backlog.world.await("a large claim", () -> claims.large() > 0);
 
           first.process().kill();
           backlog.handle(backlog.start("second").coordinator(), prefetch(300), 10, number -> {});
