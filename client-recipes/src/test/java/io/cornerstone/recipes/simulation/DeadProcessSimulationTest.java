@@ -8,6 +8,7 @@ import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.ReadWriteLock;
 import io.cornerstone.recipes.lock.Semaphore;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
@@ -26,7 +27,8 @@ import org.junit.jupiter.api.Test;
 class DeadProcessSimulationTest {
   private static final int SEEDS = 3;
   private static final Duration TTL = Duration.ofMinutes(5);
-  private static final Duration SETTLING = Duration.ofSeconds(2); // Outlasts the rare delays.
+  private static final Duration SETTLING = Duration.ofMillis(300);
+  private static final Duration SETTLING_WITH_RARE_DELAYS = Duration.ofSeconds(2);
   private static final String NAME = "job";
 
   /** Each lock as a number of units, of which a small or a large request takes some. */
@@ -73,29 +75,42 @@ class DeadProcessSimulationTest {
 
   @Test
   void mutex() {
-    Simulation.run(SEEDS, world -> new Run(world, Kind.MUTEX).play());
+    play(Kind.MUTEX);
   }
 
   @Test
   void readWriteLock() {
-    Simulation.run(SEEDS, world -> new Run(world, Kind.READ_WRITE).play());
+    play(Kind.READ_WRITE);
   }
 
   @Test
   void semaphore() {
-    Simulation.run(SEEDS, world -> new Run(world, Kind.SEMAPHORE).play());
+    play(Kind.SEMAPHORE);
+  }
+
+  /** With the rare delays, nobody is admitted too early. Without them, nobody is late either. */
+  private static void play(Kind kind) {
+    Simulation.run(SEEDS, world -> new Run(world, kind, SETTLING_WITH_RARE_DELAYS).play());
+    Simulation.run(
+        SEEDS,
+        world -> {
+          RareDelays.switchOff(world);
+          new Run(world, kind, SETTLING).play();
+        });
   }
 
   private static final class Run {
     private final World world;
     private final Kind kind;
+    private final Duration settling;
     private final SimulatedCluster cluster;
     private final List<Request> queue = new ArrayList<>();
     private int users;
 
-    Run(World world, Kind kind) {
+    Run(World world, Kind kind, Duration settling) {
       this.world = world;
       this.kind = kind;
+      this.settling = settling;
       this.cluster = world.cluster(1);
     }
 
@@ -164,7 +179,7 @@ class DeadProcessSimulationTest {
 
     /** The oracle. */
     private void check() {
-      world.advance(SETTLING);
+      world.advance(settling);
       int units = 0;
       for (Request request : queue) {
         units += request.units;
