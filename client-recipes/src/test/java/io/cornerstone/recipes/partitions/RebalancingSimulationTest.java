@@ -145,6 +145,20 @@ class RebalancingSimulationTest {
         });
   }
 
+  /** The same without its times, and so with the rare delays. */
+  @Test
+  void anOwnerThatIgnoresItsInterruptCannotWriteAfterItsSuccessor() {
+    run(
+        1,
+        4,
+        (fleet, apps) -> {
+          fleet.excused.add(apps.get(0));
+          fleet.stopMillis = app -> 20_000;
+          fleet.startWithTask(4);
+          fleet.world.await("the late writes", () -> fleet.refusedWrites == 2);
+        });
+  }
+
   @Test
   void aDeadOwnerDelaysOnlyItsOwnPartitions() {
     run(
