@@ -14,6 +14,7 @@ import process from 'node:process';
 const INDEX = 'docs/README.md';
 const CODE_BLOCK = /(^```[^]*?^```$)/m;
 const LINK = /(`[^`\n]+`)|\]\((?![a-z]+:)([^)#\s]+)(#[^)\s]*)?\)/g;
+const UNCHECKED_LINK = /\]\([^)\s]*\s.*|^\[[^\]]+\]: .*|<(?:a|img) .*/gm; // With a title or a space, by reference, or in HTML.
 const LIST_OR_TABLE = /^([-*] |\d+\. |\|)/;
 
 const [sourceUrl = '', folder = ''] = process.argv.slice(2);
@@ -81,6 +82,9 @@ function converted(page) {
   const parts = read(page).split(CODE_BLOCK).map((part) => {
     if (part.startsWith('```')) {
       return `\n${part}\n`;
+    }
+    for (const link of part.replace(LINK, '').match(UNCHECKED_LINK) ?? []) {
+      problems.push(`${page}: only links of the form [text](path) can be checked: ${link}`);
     }
     return inZensicalsDialect(part).replace(LINK, (_, code, link, anchor = '') => code ?? `](${addressOf(page, link, anchor)})`);
   });

@@ -67,6 +67,13 @@ for (const [link, message] of Object.entries({
   });
 }
 
+test('a link of another form fails the build, since nothing would check it', () => {
+  const { status, output } = build({ 'README.md': '[a](A.java "title")\n[b][1]\n<a href="C.java">c</a>\n\n[1]: B.java' });
+
+  assert.equal(status, 1);
+  assert.match(output, /can be checked.*A\.java.*C\.java.*B\.java/s);
+});
+
 test('a page that no index lists fails the build', () => {
   const { status, output } = build({ 'docs/lost.md': '# Lost' });
 
