@@ -99,6 +99,7 @@ final class SimInstance {
   private @Nullable Life life;
   private int commands;
   private long catchingUpSince;
+  private long hangsUntil;
   private @Nullable InstanceState state;
 
   SimInstance(String name, String url, Fleet fleet) {
@@ -240,6 +241,7 @@ final class SimInstance {
   /** Lets a part of its member hang, and the thread that writes the instance's files. */
   void hang(Hang part, long nanos) {
     site.trace("%s of %s hangs for %d ms".formatted(part, name, nanos / SimEvents.MILLI));
+    hangsUntil = Math.max(hangsUntil, site.events().now() + nanos);
     part.inflict(Objects.requireNonNull(life).memberThreads, site.events().now() + nanos);
     stall("keeper-", nanos);
   }
@@ -260,9 +262,12 @@ final class SimInstance {
     return answer;
   }
 
-  /** Whether its member has had a leader and been registered for long, but is not ready. */
+  /**
+   * Whether its member has had a leader and been registered for long without a hang, but is not
+   * ready.
+   */
   boolean overlooksItsRegistration() {
-    if (!isCatchingUp()) {
+    if (!isCatchingUp() || site.events().now() < hangsUntil) {
       catchingUpSince = site.events().now();
     }
     return site.events().now() - catchingUpSince > CATCH_UP_MAX.toNanos();
