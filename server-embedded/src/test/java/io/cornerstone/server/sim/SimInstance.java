@@ -294,6 +294,7 @@ final class SimInstance {
   void start() {
     if (life == null) {
       site.trace("%s starts at %s on %s".formatted(name, url, location.host()));
+      hangsUntil = 0;
       catchingUpSince = site.events().now();
       secrets = fleet.secrets();
       try {
