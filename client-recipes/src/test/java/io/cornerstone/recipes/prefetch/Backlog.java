@@ -3,6 +3,7 @@ package io.cornerstone.recipes.prefetch;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.GetOptions;
@@ -139,6 +140,16 @@ final class Backlog {
   /** The items and timers that are due and not done, whether they are taken or not. */
   long left() {
     return world.await(client().kv().get(keys.allReady(), GetOptions.DEFAULT)).count();
+  }
+
+  /** How many claims each consumer has sent, won or lost. Each writes the consumer's key. */
+  List<Long> claimsSent() {
+    return world
+        .await(client().kv().get(KeyRange.prefix(keys.consumers()), GetOptions.DEFAULT))
+        .kvs()
+        .stream()
+        .map(key -> key.version() - 1)
+        .toList();
   }
 
   ClaimSizes watchClaims() {

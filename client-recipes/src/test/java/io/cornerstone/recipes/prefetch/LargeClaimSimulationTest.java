@@ -10,10 +10,15 @@ import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.prefetch.Backlog.Kind;
 import io.cornerstone.recipes.schedule.Instance;
 import io.cornerstone.testkit.simulation.RareDelays;
+import io.cornerstone.testkit.simulation.SimulatedMember;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Claims of more than 32 items. */
 class LargeClaimSimulationTest {
   private static final int COUNT = 1_500;
+
+  /** Enough for a new worker's first claim. */
+  private static final int LOCKSTEP_REQUESTS = 6;
 
   @ParameterizedTest
   @CsvSource({"TIMERS, 10, 300, 55", "TIMERS, 100, 0, 32", "QUEUE, 10, 300, 32"})
@@ -70,6 +78,60 @@ class LargeClaimSimulationTest {
         });
   }
 
+  /** A new worker has met no rival, and has enough idle handlers for a large claim. */
+  @ParameterizedTest
+  @ValueSource(ints = {2, 6})
+  void workersThatAllExpectNoRivalCollideAndThenShareTheWork(int workers) {
+    Backlog.run(
+        Kind.TIMERS,
+        backlog -> {
+          backlog.add(2 * COUNT);
+          RareDelays.switchOff(backlog.world); // The items are counted.
+          ClaimSizes claims = backlog.watchClaims();
+          List<Runnable> held = new ArrayList<>();
+          AtomicBoolean isLockstep = new AtomicBoolean(true);
+          Consumer<Runnable> gate =
+              request -> {
+                if (isLockstep.get()) {
+                  held.add(request);
+                } else {
+                  request.run();
+                }
+              };
+          Map<Integer, Integer> shares = new HashMap<>();
+          for (int worker : IntStream.range(0, workers).toArray()) {
+            TappedClient tapped = new TappedClient(backlog.cluster.newClient());
+            tapped.delayEach("commit", LOCKSTEP_REQUESTS, gate);
+            backlog.handle(
+                Coordinator.of(tapped.client()),
+                prefetch(300),
+                60,
+                number -> shares.merge(worker, 1, Integer::sum));
+          }
+
+          backlog.pass(100);
+          for (int round = 0; round < LOCKSTEP_REQUESTS && claims.all().isEmpty(); round++) {
+            List<Runnable> requests = List.copyOf(held);
+            held.clear();
+            requests.forEach(Runnable::run);
+            backlog.pass(100);
+          }
+          assertThat(backlog.claimsSent()).hasSize(workers).containsOnly(1L);
+          assertThat(claims.all()).as("all but one have lost").hasSize(1);
+          assertThat(claims.large()).isOne();
+          isLockstep.set(false);
+          held.forEach(Runnable::run);
+
+          backlog.awaitRuns(2 * COUNT);
+          backlog.pass(1_000);
+          assertThat(claims.large()).isLessThan(claims.all().size() / 10);
+          assertThat(shares).hasSizeGreaterThan(workers / 2);
+          assertThat(backlog.runs).hasSize(2 * COUNT).allMatch(run -> run.attempt() == 1);
+          assertThat(backlog.runs).doesNotHaveDuplicates();
+          assertThat(backlog.left()).isZero();
+        });
+  }
+
   @Test
   void aLostAnswerLosesAndRepeatsNoTimer() {
     runWithLostAnswers(
@@ -104,6 +166,33 @@ class LargeClaimSimulationTest {
           backlog.pass(5_000);
           checkLargeClaims.accept(claims.large());
           assertThat(backlog.runs).hasSize(400).allMatch(run -> run.attempt() == 1);
+          assertThat(backlog.left()).isZero();
+        });
+  }
+
+  @Test
+  void aServerThatCrashesBetweenThemLosesNoTimer() {
+    Backlog.run(
+        Kind.TIMERS,
+        backlog -> {
+          backlog.add(COUNT);
+          ClaimSizes claims = backlog.watchClaims();
+          backlog.handle(backlog.start("worker").coordinator(), prefetch(300), 60, number -> {});
+
+          for (int crash = 0; crash < 3; crash++) {
+            long before = claims.large();
+            backlog.world.await(
+                "a large claim", () -> claims.large() > before || backlog.runs.size() >= COUNT);
+            backlog.pass(backlog.world.random().nextInt(10));
+            backlog.cluster.members().forEach(SimulatedMember::kill);
+            backlog.cluster.members().forEach(SimulatedMember::restart);
+          }
+
+          backlog.awaitRuns(COUNT);
+          backlog.pass(20_000);
+          assertThat(claims.large()).as("they go on").isGreaterThan(COUNT / 100);
+          assertThat(backlog.runs).hasSize(COUNT).allMatch(run -> run.attempt() == 1);
+          assertThat(backlog.runs).doesNotHaveDuplicates();
           assertThat(backlog.left()).isZero();
         });
   }
