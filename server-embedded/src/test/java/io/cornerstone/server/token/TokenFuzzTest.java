@@ -88,7 +88,7 @@ class TokenFuzzTest {
 
   private String damage(String token) {
     final StringBuilder text = new StringBuilder(token);
-    for (int changes = 1 + random.nextInt(3); changes > 0; changes--) {
+    for (int changes = 1 + random.nextInt(3); changes > 0 && !text.isEmpty(); changes--) {
       final int at = random.nextInt(text.length());
       final char c = ALPHABET.charAt(random.nextInt(ALPHABET.length()));
       switch (random.nextInt(4)) {
