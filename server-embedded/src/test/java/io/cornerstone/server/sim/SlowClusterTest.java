@@ -174,6 +174,8 @@ class SlowClusterTest {
   @Test
   void disksThatPauseInTurnCostAtMostOneChangeForEachPauseOfALeader() {
     final Scenario story = settled(1, 3);
+    // Such a delay can join the pauses of two leaders, which together outlast a session.
+    story.world().events().endRareDelays();
     final List<SteadyClient> clients =
         story.world().members().stream().map(at -> SteadyClient.of(story, at).working()).toList();
     for (int round = 0; round < 30; round++) {
