@@ -193,7 +193,7 @@ class BindingTest extends Instances {
     pass(10);
     assertThat(newcomer.clusterId()).isZero();
     assertThat(newcomer.warnings).singleElement().asString().contains("live clusters [7, 8]");
-    pass(1); // If both leaders first called the silent address, the newcomer has introduced them.
+    pass(1); // Leaders that meet only through the newcomer warn just over ten timeouts later.
     assertThat(one.warnings).singleElement().asString().contains("leads 7, and b leads 8");
   }
 
