@@ -44,10 +44,10 @@ class FailedItemsTest {
     QueueRig.run(
         QueueOptions.DEFAULT.withDeliveriesMax(5).withBackoff(ofSeconds(10), ofSeconds(40)),
         rig -> {
-          List<Duration> runs = new ArrayList<>();
+          List<Instant> runs = new ArrayList<>();
           rig.startWorker(
               item -> {
-                runs.add(rig.world.elapsed());
+                runs.add(now(rig)); // The worker's clock drifts, and it sets the delays.
                 throw DOWN;
               });
           rig.await(rig.queue.put("job"));
@@ -56,7 +56,7 @@ class FailedItemsTest {
           assertThat(runs).hasSize(5);
           long[] seconds = {10, 20, 40, 40};
           for (int i = 0; i < seconds.length; i++) {
-            assertThat(runs.get(i + 1).minus(runs.get(i)))
+            assertThat(Duration.between(runs.get(i), runs.get(i + 1)))
                 .isBetween(ofMillis(800 * seconds[i]), ofMillis(1_200 * seconds[i] + 500));
           }
           assertThat(letter(rig).lastFailure().orElseThrow().delivery()).isEqualTo(5);
