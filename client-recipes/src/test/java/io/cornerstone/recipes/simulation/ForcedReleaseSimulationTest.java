@@ -27,6 +27,7 @@ import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -254,12 +255,12 @@ class ForcedReleaseSimulationTest {
   /** Cancels a request whose write has no response. Completing the result sends the withdrawal. */
   private static CompletableFuture<Void> cancelInDoubt(
       Scene scene, TappedClient tapped, Mutex mutex) {
-    RareDelays.switchOff(scene.world); // The attempts are timed.
+    RareDelays.switchOff(scene.world); // The withdrawal is timed.
     for (int attempt = 0; attempt < 3; attempt++) {
       tapped.failNext("commit", CONNECTION_LOST);
     }
     CompletableFuture<Boolean> released = mutex.requestRelease("test", TTL);
-    scene.world.advance(ofMillis(300)); // Between the third attempt and the fourth.
+    scene.world.await("three attempts", () -> Collections.frequency(tapped.calls, "commit") == 3);
     CompletableFuture<Void> withdrawal = tapped.holdNext("commit");
     released.cancel(true);
     scene.world.advance(GRACE);
