@@ -252,6 +252,62 @@ class ForcedReleaseSimulationTest {
         });
   }
 
+  @Test
+  void twoRequestsOfOneSessionAreWithdrawnAlthoughTheFirstWasWrittenLast() {
+    run(
+        scene -> {
+          TappedClient tapped = new TappedClient(scene.asker.client());
+          Mutex mutex = scene.heldByAnother(tapped);
+          tapped.failNext("commit", CONNECTION_LOST);
+          CompletableFuture<Void> repetition = tapped.holdNext("commit");
+          CompletableFuture<Boolean> first = mutex.requestRelease("first", TTL);
+          scene.world.await("two attempts", () -> commits(tapped) == 2);
+          CompletableFuture<Object> written = tapped.nextAnswer("commit");
+          CompletableFuture<Boolean> second = mutex.requestRelease("second", TTL);
+          scene.world.await(written);
+          repetition.complete(null);
+          scene.world.advance(TTL.dividedBy(4));
+          assertThat(scene.count("job!release/")).isOne();
+
+          first.cancel(true);
+          second.cancel(true);
+
+          scene.world.advance(TTL.dividedBy(4));
+          assertThat(scene.count("job!release/")).isZero();
+        });
+  }
+
+  /** The withdrawal spares the key, since its revision could be that of a later request. */
+  @Test
+  void aLateAttemptOfACancelledRequestForcesNobodyAndEndsWithItsSession() {
+    run(
+        scene -> {
+          Hold hold = scene.acquire();
+          TappedClient tapped = new TappedClient(scene.asker.client());
+          Session session = scene.world.await(Session.open(tapped.client()));
+          CompletableFuture<Void> firstAttempt = tapped.delayNext("commit", CONNECTION_LOST);
+          CompletableFuture<Object> secondAttempt = tapped.nextAnswer("commit");
+          CompletableFuture<Boolean> released =
+              new Mutex(session, "job").requestRelease("test", TTL);
+          scene.world.await(secondAttempt);
+          firstAttempt.complete(null);
+          scene.world.advance(TTL.dividedBy(4));
+
+          released.cancel(true);
+
+          scene.world.advance(TTL.multipliedBy(3));
+          assertThat(hold.isHeld()).isTrue();
+          assertThat(scene.count("job!force/")).isZero();
+          session.close();
+          scene.world.advance(TTL.dividedBy(4));
+          assertThat(scene.count("job!release/")).isZero();
+        });
+  }
+
+  private static int commits(TappedClient tapped) {
+    return Collections.frequency(tapped.calls, "commit");
+  }
+
   /** Cancels a request whose write has no response. Completing the result sends the withdrawal. */
   private static CompletableFuture<Void> cancelInDoubt(
       Scene scene, TappedClient tapped, Mutex mutex) {
@@ -260,7 +316,7 @@ class ForcedReleaseSimulationTest {
       tapped.failNext("commit", CONNECTION_LOST);
     }
     CompletableFuture<Boolean> released = mutex.requestRelease("test", TTL);
-    scene.world.await("three attempts", () -> Collections.frequency(tapped.calls, "commit") == 3);
+    scene.world.await("three attempts", () -> commits(tapped) == 3);
     CompletableFuture<Void> withdrawal = tapped.holdNext("commit");
     released.cancel(true);
     scene.world.advance(GRACE);
