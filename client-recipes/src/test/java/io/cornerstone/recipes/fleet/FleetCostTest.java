@@ -38,19 +38,31 @@ class FleetCostTest {
   private static final Map<FleetRecipe, Integer> WATCH_REQUESTS =
       Map.of(QUEUE, 0, TIMERS, 0, QUEUE_OF_ONE_LANE, 36, DELAYED_ITEMS, 42, TIMERS_OF_ONE_LANE, 42);
 
-  /** The most that a phase may cost, as a constant and a part for each instance of the fleet. */
-  record Limit(int requests, int requestsEach, int events, int eventsEach, int bytesEach) {
+  /**
+   * A waiter behind up to eight others gets an event for each of them. After an outage, the first
+   * waiter can thus see eight old keys leave, the second seven, and so on.
+   */
+  private static final int EVENTS_AT_THE_FRONT = 8 * 9 / 2;
+
+  /**
+   * The most that a unit of a phase may cost, as a constant and a part for each instance of the
+   * fleet.
+   *
+   * @param eventsOnce further events of the whole phase
+   */
+  record Limit(
+      int requests, int requestsEach, int events, int eventsEach, int bytesEach, int eventsOnce) {
     private static final int REQUEST_BYTES = 3_000; // With its response, and its watchers.
     private static final int EVENT_BYTES = 200;
     private static final int PROBE_BYTES = 100; // Of each instance, in a whole phase.
 
     Limit(int requests, int requestsEach, int events, int eventsEach) {
-      this(requests, requestsEach, events, eventsEach, 0);
+      this(requests, requestsEach, events, eventsEach, 0, 0);
     }
 
     void check(String phase, Counts counts, int size, int units) {
       int requestsMax = requests + requestsEach * size;
-      int eventsMax = events + eventsEach * size;
+      double eventsMax = events + eventsEach * size + (double) eventsOnce / units;
       assertThat(counts.requests()).as("requests, " + phase).isLessThanOrEqualTo(requestsMax);
       assertThat(counts.events()).as("events, " + phase).isLessThanOrEqualTo(eventsMax);
       assertThat(counts.bytes())
@@ -59,7 +71,7 @@ class FleetCostTest {
               requestsMax * REQUEST_BYTES
                   + eventsMax * EVENT_BYTES
                   + bytesEach * size
-                  + PROBE_BYTES * size / units);
+                  + (double) PROBE_BYTES * size / units);
     }
   }
 
@@ -85,7 +97,7 @@ class FleetCostTest {
 
   static Stream<Row> table() {
     Limit ofSession = flat(4, 0);
-    Limit ofLock = flat(5, 3);
+    Limit ofLock = new Limit(5, 0, 2, 0, 0, EVENTS_AT_THE_FRONT);
     Limit ofConsumer = flat(32, 70);
     Limit ofLine = flat(6, 10);
     return Stream.of(
@@ -96,7 +108,7 @@ class FleetCostTest {
         new Row(QUEUE, flat(6, 100), ofConsumer, ofLine),
         new Row(QUEUE_OF_ONE_LANE, flat(12, 100), ofConsumer, ofLine),
         // A read returns the deliveries that the others have begun since the last one.
-        new Row(QUEUE_WITH_BACKLOG, new Limit(12, 0, 100, 0, 300), ofConsumer, ofLine),
+        new Row(QUEUE_WITH_BACKLOG, new Limit(12, 0, 100, 0, 300, 0), ofConsumer, ofLine),
         new Row(DELAYED_ITEMS, flat(13, 200), ofConsumer, ofLine),
         new Row(TIMERS, flat(7, 200), ofConsumer, ofLine),
         new Row(TIMERS_OF_ONE_LANE, flat(13, 200), ofConsumer, ofLine),
