@@ -98,12 +98,13 @@ class FleetCostTest {
   static Stream<Row> table() {
     Limit ofSession = flat(4, 0);
     Limit ofLock = new Limit(5, 0, 2, 0, 0, EVENTS_AT_THE_FRONT);
+    Limit ofSharedLock = flat(5, 3);
     Limit ofConsumer = flat(32, 70);
     Limit ofLine = flat(6, 10);
     return Stream.of(
         new Row(LOCK, flat(5, 4), flat(12, 8), ofLock),
-        new Row(SEMAPHORE, flat(10, 25), flat(14, 25), ofLock),
-        new Row(READ_WRITE_LOCK, flat(5, 4), flat(12, 8), ofLock),
+        new Row(SEMAPHORE, flat(10, 25), flat(14, 25), ofSharedLock),
+        new Row(READ_WRITE_LOCK, flat(5, 4), flat(12, 8), ofSharedLock),
         new Row(LEADER, flat(6, 4), flat(12, 8), ofLock),
         new Row(QUEUE, flat(6, 100), ofConsumer, ofLine),
         new Row(QUEUE_OF_ONE_LANE, flat(12, 100), ofConsumer, ofLine),

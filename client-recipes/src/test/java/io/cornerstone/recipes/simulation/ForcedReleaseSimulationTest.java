@@ -298,6 +298,7 @@ class ForcedReleaseSimulationTest {
           scene.world.advance(TTL.multipliedBy(3));
           assertThat(hold.isHeld()).isTrue();
           assertThat(scene.count("job!force/")).isZero();
+          assertThat(scene.count("job!release/")).isOne();
           session.close();
           scene.world.advance(TTL.dividedBy(4));
           assertThat(scene.count("job!release/")).isZero();
