@@ -42,27 +42,37 @@ class FleetCostTest {
    * A waiter behind up to eight others gets an event for each of them. After an outage, the first
    * waiter can thus see eight old keys leave, the second seven, and so on.
    */
-  private static final int EVENTS_AT_THE_FRONT = 8 * 9 / 2;
+  private static final Front FRONT_OF_LOCK = new Front(0, 8 * 9 / 2);
+
+  /**
+   * A waiter for a permit near the front watches all deletions, and reads again when those that it
+   * knows leave room. Of ten instances, the first that is back can see nine old keys leave, the
+   * second eight, and so on.
+   */
+  private static final Front FRONT_OF_SEMAPHORE = new Front(9 * 10 / 2, 9 * 10 / 2);
+
+  /** What the first waiters add to a whole phase. It depends on the order in which they return. */
+  record Front(int requests, int events) {
+    static final Front NONE = new Front(0, 0);
+  }
 
   /**
    * The most that a unit of a phase may cost, as a constant and a part for each instance of the
    * fleet.
-   *
-   * @param eventsOnce further events of the whole phase
    */
   record Limit(
-      int requests, int requestsEach, int events, int eventsEach, int bytesEach, int eventsOnce) {
+      int requests, int requestsEach, int events, int eventsEach, int bytesEach, Front front) {
     private static final int REQUEST_BYTES = 3_000; // With its response, and its watchers.
     private static final int EVENT_BYTES = 200;
     private static final int PROBE_BYTES = 100; // Of each instance, in a whole phase.
 
     Limit(int requests, int requestsEach, int events, int eventsEach) {
-      this(requests, requestsEach, events, eventsEach, 0, 0);
+      this(requests, requestsEach, events, eventsEach, 0, Front.NONE);
     }
 
     void check(String phase, Counts counts, int size, int units) {
-      int requestsMax = requests + requestsEach * size;
-      double eventsMax = events + eventsEach * size + (double) eventsOnce / units;
+      double requestsMax = requests + requestsEach * size + (double) front.requests() / units;
+      double eventsMax = events + eventsEach * size + (double) front.events() / units;
       assertThat(counts.requests()).as("requests, " + phase).isLessThanOrEqualTo(requestsMax);
       assertThat(counts.events()).as("events, " + phase).isLessThanOrEqualTo(eventsMax);
       assertThat(counts.bytes())
@@ -97,19 +107,19 @@ class FleetCostTest {
 
   static Stream<Row> table() {
     Limit ofSession = flat(4, 0);
-    Limit ofLock = new Limit(5, 0, 2, 0, 0, EVENTS_AT_THE_FRONT);
-    Limit ofSharedLock = flat(5, 3);
+    Limit ofLock = new Limit(5, 0, 2, 0, 0, FRONT_OF_LOCK);
+    Limit ofSemaphore = new Limit(4, 0, 2, 0, 0, FRONT_OF_SEMAPHORE);
     Limit ofConsumer = flat(32, 70);
     Limit ofLine = flat(6, 10);
     return Stream.of(
         new Row(LOCK, flat(5, 4), flat(12, 8), ofLock),
-        new Row(SEMAPHORE, flat(10, 25), flat(14, 25), ofSharedLock),
-        new Row(READ_WRITE_LOCK, flat(5, 4), flat(12, 8), ofSharedLock),
+        new Row(SEMAPHORE, flat(10, 25), flat(14, 25), ofSemaphore),
+        new Row(READ_WRITE_LOCK, flat(5, 4), flat(12, 8), flat(5, 3)),
         new Row(LEADER, flat(6, 4), flat(12, 8), ofLock),
         new Row(QUEUE, flat(6, 100), ofConsumer, ofLine),
         new Row(QUEUE_OF_ONE_LANE, flat(12, 100), ofConsumer, ofLine),
         // A read returns the deliveries that the others have begun since the last one.
-        new Row(QUEUE_WITH_BACKLOG, new Limit(12, 0, 100, 0, 300, 0), ofConsumer, ofLine),
+        new Row(QUEUE_WITH_BACKLOG, new Limit(12, 0, 100, 0, 300, Front.NONE), ofConsumer, ofLine),
         new Row(DELAYED_ITEMS, flat(13, 200), ofConsumer, ofLine),
         new Row(TIMERS, flat(7, 200), ofConsumer, ofLine),
         new Row(TIMERS_OF_ONE_LANE, flat(13, 200), ofConsumer, ofLine),
