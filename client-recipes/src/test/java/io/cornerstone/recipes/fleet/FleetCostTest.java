@@ -45,9 +45,9 @@ class FleetCostTest {
   private static final Front FRONT_OF_LOCK = new Front(0, 8 * 9 / 2);
 
   /**
-   * A waiter for a permit near the front watches all deletions, and reads again when those that it
-   * knows leave room. Of ten instances, the first that is back can see nine old keys leave, the
-   * second eight, and so on.
+   * Among ten instances, each waiter for a permit watches all deletions, and may read again after
+   * them. The first that is back can see nine old keys leave, the second eight, and so on. In a
+   * larger fleet, most waiters watch only five keys.
    */
   private static final Front FRONT_OF_SEMAPHORE = new Front(9 * 10 / 2, 9 * 10 / 2);
 
