@@ -175,7 +175,8 @@ class TwoClustersTest extends ModelClusters {
   }
 
   private void meetAtTheSameAge(Random random, int seed) {
-    Stream.of("a", "b", "c").limit(2 + seed % 2).forEach(letter -> start(letter, "shop"));
+    final List<List<ModelHost>> clusters =
+        Stream.of("a", "b", "c").limit(2 + seed % 2).map(letter -> start(letter, "shop")).toList();
     site.pass(10);
     site.latency = 100L * (seed % 3);
     showAll();
@@ -189,7 +190,47 @@ class TwoClustersTest extends ModelClusters {
           }
         };
     site.pass(70);
+    if (site.serving().isEmpty()) {
+      chooseAmongThoseHeldBack(clusters);
+    }
     assertThat(site.serving()).as("seed %d%n%s", seed, site.trace()).hasSize(1);
+  }
+
+  /** A voter does not resume beside a cluster as large as its own, even if that one waits too. */
+  @Test
+  void clustersThatEachLoseTheirMajorityWhileTheyMeetWaitForTheOperator() {
+    final List<List<ModelHost>> clusters = List.of(form("a"), form("b"));
+    final List<ModelHost> crashed =
+        clusters.stream().flatMap(hosts -> hosts.stream().limit(2)).toList();
+    crashed.forEach(ModelHost::kill);
+    showAll();
+    site.pass(5);
+    crashed.forEach(ModelHost::start);
+    site.pass(70);
+    assertThat(site.serving()).as(site.trace()).isEmpty();
+
+    chooseAmongThoseHeldBack(clusters);
+
+    assertThat(site.serving()).as(site.trace()).singleElement().isIn(clusters.get(0));
+  }
+
+  /** Does what the log of those clusters says, and keeps the first one. */
+  private void chooseAmongThoseHeldBack(List<List<ModelHost>> clusters) {
+    final List<List<ModelHost>> waiting =
+        clusters.stream()
+            .filter(hosts -> hosts.stream().filter(TwoClustersTest::isHeldBack).count() >= 2)
+            .toList();
+    assertThat(waiting).as(site.trace()).hasSizeGreaterThan(1);
+    site.hosts().forEach(ModelHost::kill);
+    waiting.get(0).forEach(ModelHost::start);
+    site.pass(20);
+  }
+
+  private static boolean isHeldBack(ModelHost host) {
+    return host.stop.isEmpty()
+        && host.data != null
+        && !host.runsMember
+        && host.warnings.stream().anyMatch(line -> line.contains("the member does not start"));
   }
 
   /** A leader that is cut off from its voters still answers for a while, also to its successor. */
