@@ -214,7 +214,7 @@ class TwoClustersTest extends ModelClusters {
     assertThat(site.serving()).as(site.trace()).singleElement().isIn(clusters.get(0));
   }
 
-  /** Does what the log of those clusters says, and keeps the first one. */
+  /** Ends all instances, and restarts only those of the first cluster that waits. */
   private void chooseAmongThoseHeldBack(List<List<ModelHost>> clusters) {
     final List<List<ModelHost>> waiting =
         clusters.stream()
