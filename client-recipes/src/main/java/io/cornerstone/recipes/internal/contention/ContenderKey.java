@@ -420,8 +420,18 @@ public final class ContenderKey {
         .exceptionallyCompose(
             failure ->
                 Failures.isDenied(failure)
-                    ? client.kv().delete(key)
+                    ? client.kv().delete(key).thenApply(this::thenDeleteNote)
                     : ParkingFuture.failedFuture(Failures.unwrap(failure)));
+  }
+
+  /**
+   * A refusal does not say for which key it was, and the permission for both may be back. Nobody
+   * waits for this deletion, so it spares the note of a later key with the same suffix.
+   */
+  private DeleteResult thenDeleteNote(DeleteResult deleted) {
+    Describer.Draft own = note.orElseThrow();
+    var unused = client.txn().when(own.isNotAfter(deleted.revision())).then(own.delete()).commit();
+    return deleted;
   }
 
   private void gone(CompletableFuture<Boolean> removed, boolean hasExisted) {

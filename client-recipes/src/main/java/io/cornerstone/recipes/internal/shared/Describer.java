@@ -2,7 +2,9 @@ package io.cornerstone.recipes.internal.shared;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.Relation;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.internal.layout.Identity;
 import io.cornerstone.recipes.internal.layout.Note;
@@ -109,6 +111,11 @@ public final class Describer {
 
     public Op delete() {
       return Op.delete(key);
+    }
+
+    /** Holds unless the key of this note was written after this revision. */
+    public Compare isNotAfter(long revision) {
+      return Compare.modRevision(key, Relation.LESS, revision + 1);
     }
 
     /** Records that a request with this note was denied. */

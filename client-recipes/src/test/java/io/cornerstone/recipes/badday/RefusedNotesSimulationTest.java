@@ -1,0 +1,56 @@
+package io.cornerstone.recipes.badday;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.auth.Permission;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.testkit.simulation.Simulation;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** A release that the cluster refuses is repeated without the note, which must not stay behind. */
+class RefusedNotesSimulationTest {
+  @Test
+  void noNoteStaysIfThePermissionReturnsDuringARelease() {
+    Simulation.run(
+        1,
+        world -> {
+          Site site = new Site(world, true);
+          Instance app = new Instance(site, "app", "app", 0);
+          // One of these moments lies between the refusal and the repetition.
+          for (int millis = 0; millis < 10; millis++) {
+            Hold hold = holdWithoutPermission(site, app);
+            var closed = app.onThread(hold::close);
+            world.advance(Duration.ofMillis(millis));
+            site.grant();
+            world.await(closed.exceptionally(refusal -> null));
+            site.pass(5);
+            assertThat(site.leasedKeys()).as("keys, with a grant after %d ms", millis).isZero();
+          }
+        });
+  }
+
+  @Test
+  void aHolderThatMayNoLongerWriteNotesStillReleases() {
+    Simulation.run(
+        1,
+        world -> {
+          Site site = new Site(world, true);
+          Hold hold = holdWithoutPermission(site, new Instance(site, "app", "app", 0));
+          KeyRange lockKeys = KeyRange.prefix(Row.NAME + "/");
+          world.await(site.admin.auth().roleGrant("app", Permission.readWrite(lockKeys)));
+
+          hold.close();
+
+          assertThat(world.await(site.admin.kv().get(lockKeys)).kvs()).isEmpty();
+        });
+  }
+
+  private static Hold holdWithoutPermission(Site site, Instance app) throws Exception {
+    Hold hold = app.coordinator.lock(Row.NAME).acquire(Row.WAIT);
+    assertThat(site.leasedKeys()).as("the key and its note").isEqualTo(2);
+    site.world.await(site.admin.auth().roleRevoke("app", KeyRange.all()));
+    return hold;
+  }
+}
