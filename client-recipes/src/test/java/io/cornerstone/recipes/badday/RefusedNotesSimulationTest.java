@@ -2,11 +2,18 @@ package io.cornerstone.recipes.badday;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.auth.Permission;
+import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.testkit.simulation.Simulation;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** A release that the cluster refuses is repeated without the note, which must not stay behind. */
@@ -45,6 +52,35 @@ class RefusedNotesSimulationTest {
 
           assertThat(world.await(site.admin.kv().get(lockKeys)).kvs()).isEmpty();
         });
+  }
+
+  @Test
+  void aLateDeletionSparesTheNoteOfTheNextHold() {
+    Simulation.run(
+        1,
+        world -> {
+          Site site = new Site(world, false);
+          TappedClient tap = new TappedClient(site.connect(world.process("app"), "app"));
+          var lock = Coordinator.of(tap.client()).lock(Row.NAME);
+          Hold first = lock.acquire(Row.WAIT);
+          List<Bytes> keyAndNote = keys(site);
+          tap.failNext("commit", new EtcdException(StatusCode.PERMISSION_DENIED, null, "denied"));
+          CompletableFuture<Void> deletionOfNote = tap.holdNext("commit");
+          first.close();
+          lock.acquire(Row.WAIT);
+          assertThat(keys(site)).as("the keys are used again").hasSize(2).isEqualTo(keyAndNote);
+
+          deletionOfNote.complete(null);
+          site.pass(5);
+
+          assertThat(keys(site)).isEqualTo(keyAndNote);
+        });
+  }
+
+  private static List<Bytes> keys(Site site) {
+    return site.world.await(site.admin.kv().get(KeyRange.prefix(Row.NAME))).kvs().stream()
+        .map(kv -> kv.key())
+        .toList();
   }
 
   private static Hold holdWithoutPermission(Site site, Instance app) throws Exception {
