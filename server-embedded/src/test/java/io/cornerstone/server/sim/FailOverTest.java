@@ -43,6 +43,8 @@ class FailOverTest {
   @Test
   void aWriteThatWasLostWithTheLeaderFailsSoonAndIsNotRepeated() {
     final Fleet fleet = formed(1, 3);
+    fleet.site().events().endRareDelays();
+    fleet.site().run(SECOND / 2); // Those in progress end.
     final RunningMember follower = follower(fleet);
     final SimInstance leader = fleet.leader().orElseThrow();
     fleet

@@ -25,7 +25,7 @@ class HandOverTest {
 
   @Test
   void transfersLeadershipToAMemberThatIsStillRunning() {
-    final Scenario story = new Scenario(1, 5);
+    final Scenario story = Scenario.withoutRareDelays(1, 5);
     final SimMember leader = story.leader();
     story.put(leader, "k");
     killPreferred(story, leader);
@@ -38,7 +38,11 @@ class HandOverTest {
 
   @Test
   void writesAtFollowersOutlastTheTransfer() {
-    final Scenario story = new Scenario(1, 3);
+    final Scenario story = Scenario.in(new SimWorld(1, 3));
+    for (SimMember member : story.world().members()) {
+      member.keepEntries(1000); // A snapshot does not tell a follower the results of its writes.
+      member.start();
+    }
     final SimMember leader = story.leader();
     story.put(leader, "k");
     final List<CompletableFuture<Outcome>> writes = new ArrayList<>();

@@ -40,6 +40,15 @@ final class Scenario {
     this.world = world;
   }
 
+  /** As the constructor, for a test of an exact count or time. */
+  static Scenario withoutRareDelays(long seed, int size) {
+    final Scenario story = new Scenario(new SimWorld(seed, size));
+    story.world.events().endRareDelays();
+    story.world.members().forEach(SimMember::start);
+    story.awaitLeader();
+    return story;
+  }
+
   /** Creates a scenario in which no member has started yet. */
   static Scenario in(SimWorld world) {
     return new Scenario(world);

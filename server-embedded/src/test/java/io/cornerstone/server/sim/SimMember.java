@@ -57,6 +57,7 @@ final class SimMember {
   private MemberLimits limits = MemberLimits.DEFAULT;
   private @Nullable Life life;
   private long lives;
+  private int keptEntries = 10;
   private boolean mayFail;
   private boolean hasFailed;
   private boolean isRetired;
@@ -134,6 +135,11 @@ final class SimMember {
   /** The reason why the last process stopped; null if none has. */
   @Nullable Throwable lastFailure() {
     return lastFailure;
+  }
+
+  /** Sets how many entries the next process keeps for followers when it cuts its log. */
+  void keepEntries(int count) {
+    keptEntries = count;
   }
 
   /** Allows the member to stop because of a disk fault. */
@@ -317,7 +323,7 @@ final class SimMember {
         Duration.ofMillis(100),
         Duration.ofSeconds(1),
         60,
-        10,
+        keptEntries,
         limits,
         java.util.List.of(),
         world.random().nextBoolean(),

@@ -213,7 +213,8 @@ final class Site {
     if (latency > 0) {
       return latency;
     }
-    return random.nextLong((random.nextInt(200) == 0 ? 500 : 20) * SimEvents.MILLI);
+    final boolean isSlow = random.nextInt(200) == 0 && events.hasRareDelays();
+    return random.nextLong((isSlow ? 500 : 20) * SimEvents.MILLI);
   }
 
   void run(long nanos) {
