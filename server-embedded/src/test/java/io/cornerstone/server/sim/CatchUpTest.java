@@ -175,7 +175,8 @@ class CatchUpTest {
     beginSnapshots(story, List.of(follower), "snapshot", 10);
     put(story, 16);
 
-    leader.disk().flipBit(logFiles(leader).get(5), 8 * 100_000);
+    leader.damage(logFiles(leader).get(5), 8 * 100_000);
+    leader.mustNotFail();
     putUntilCaughtUp(story, follower);
 
     assertThat(count("cannot read the log")).isOne();

@@ -186,8 +186,17 @@ class FailingDisksSimulationTest {
   @Test
   void aRecoveryFormsANewClusterIfAllCopiesAreDamaged() {
     final Fleet fleet = start(3, 3, true);
-    fleet.machines().forEach(FailingDisksSimulationTest::loseWrites);
+    final SimInstance leader = fleet.leader().orElseThrow();
+    // The leader fails last, since a follower that gets no more entries keeps a good copy.
+    final List<SimInstance> followers =
+        fleet.machines().stream().filter(one -> !one.equals(leader)).toList();
+    followers.forEach(FailingDisksSimulationTest::loseWrites);
+    write(leader);
+    site.await("the failures", () -> followers.stream().allMatch(one -> one.member().isEmpty()));
+    loseWrites(leader);
+    write(leader);
     site.run(15 * SECOND);
+    assertThat(fleet.machines()).allMatch(machine -> machine.member().isEmpty());
     fleet.forgetWrites();
     fleet.mayBeginAnew();
 
