@@ -23,11 +23,18 @@ class AccessFaultTest {
   @Test
   void permissionsHoldDuringFaults() {
     for (long seed : SimSeeds.chosenOr(SEEDS)) {
-      run(seed);
+      // Some seeds leave the users without permissions for most of a short run.
+      for (long seconds = FAULT_SECONDS; !hasBothKindsOfWrites(run(seed, seconds)); seconds *= 2) {
+        assertThat(seconds).as("seconds without enough writes, seed %d", seed).isLessThan(80);
+      }
     }
   }
 
-  private static void run(long seed) {
+  private static boolean hasBothKindsOfWrites(AccessOracle oracle) {
+    return oracle.permitted() > 20 && oracle.forbidden() > 20;
+  }
+
+  private static AccessOracle run(long seed, long faultSeconds) {
     final SimWorld world = new SimWorld(seed, 3);
     final AccessOracle oracle = new AccessOracle(world);
     final AccessClients clients = new AccessClients(world, oracle);
@@ -54,7 +61,7 @@ class AccessFaultTest {
         AuthRoleGrantPermissionRequest.newBuilder().setName("r0").setPerm(AccessClients.ALL_KEYS));
     clients.start();
     nemesis.start();
-    world.run(FAULT_SECONDS * SimWorld.SECOND);
+    world.run(faultSeconds * SimWorld.SECOND);
     nemesis.stop();
     world.run(SimWorld.MILLI);
     world.heal();
@@ -63,8 +70,7 @@ class AccessFaultTest {
     story.healAndAgree();
     world.run(10 * SimWorld.SECOND); // Calls that were open have been answered.
     oracle.check();
-    assertThat(oracle.permitted()).as("permitted writes").isGreaterThan(20);
-    assertThat(oracle.forbidden()).as("forbidden writes").isGreaterThan(20);
+    return oracle;
   }
 
   private static void found(Scenario story, CommandKind kind, Message.Builder request) {

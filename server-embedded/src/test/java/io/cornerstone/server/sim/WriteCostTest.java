@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Counts what a single write costs three idle members. */
 class WriteCostTest {
-  private static final int WRITES = 31;
+  private static final int WRITES = 301;
 
   private final Scenario story = new Scenario(1, 3);
   private final AtomicInteger count = new AtomicInteger();

@@ -183,15 +183,18 @@ final class StoreCrashTest {
   void aFlippedBitIsFoundOrHarmless() {
     int[] found = {0, 0};
     forSeeds(
-        15,
+        3,
         random -> {
-          SimDisk disk = new SimDisk();
-          StoreScript script = new StoreScript(random, disk);
-          fill(script, 60);
-          script.commit();
-          script.engine().close();
-          for (int i = 0; i < 20; i++) {
-            found[flip(disk, script, random) ? 1 : 0]++;
+          // In a single store, most files can be the remains of a rewrite, which nobody reads.
+          for (int store = 0; store < 5; store++) {
+            SimDisk disk = new SimDisk();
+            StoreScript script = new StoreScript(random, disk);
+            fill(script, 60);
+            script.commit();
+            script.engine().close();
+            for (int i = 0; i < 20; i++) {
+              found[flip(disk, script, random) ? 1 : 0]++;
+            }
           }
         });
     assertThat(found[1]).isGreaterThan(found[0]);
