@@ -96,7 +96,9 @@ final class GeneratedCodec {
     final CodedInputStream in = bytes.newCodedInput();
     in.enableAliasing(true);
     try {
-      return decode(PeerMessage.parseFrom(in));
+      final PeerMessage wire = PeerMessage.parseFrom(in);
+      in.checkLastTagWas(0); // The parser stops silently at the end of a group that has not begun.
+      return decode(wire);
     } catch (IOException e) {
       throw new IllegalArgumentException("not valid protobuf: " + e.getMessage(), e);
     }
