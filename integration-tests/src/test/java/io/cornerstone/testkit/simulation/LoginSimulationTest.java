@@ -14,6 +14,7 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.testkit.simulation.RoutedClient.Route;
+import io.cornerstone.testkit.simulation.internal.env.SimClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which passwords a client sends, and how often. Each login costs the member a hash. */
 class LoginSimulationTest {
+  private static final Duration SECOND_ON_ANY_CLOCK =
+      Duration.ofNanos((long) Math.ceil(1e9 / (1 - SimClock.DRIFT_MAX)));
+
   @TempDir private Path directory;
 
   @Test
@@ -106,7 +110,7 @@ class LoginSimulationTest {
           assertThat(passwords(app)).hasSizeBetween(5, 7);
 
           world.await(root.auth().userChangePassword("app", "second"));
-          world.advance(Duration.ofSeconds(1));
+          world.advance(SECOND_ON_ANY_CLOCK);
           world.await(app.client.kv().get("any"));
           world.await(coordinator.lock("a").async().acquire());
         });
@@ -137,7 +141,7 @@ class LoginSimulationTest {
           assertThat(message).contains(hint).doesNotContain("first");
           assertThat(message.contains("; the password")).isEqualTo(!hint.isEmpty());
 
-          world.advance(Duration.ofSeconds(1));
+          world.advance(SECOND_ON_ANY_CLOCK);
           assertThat(loginsAfterChange(world, root, app, password)).containsExactly(password);
         });
   }

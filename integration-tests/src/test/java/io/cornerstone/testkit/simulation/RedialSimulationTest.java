@@ -38,6 +38,7 @@ class RedialSimulationTest {
     Simulation.run(
         1,
         world -> {
+          world.events().endRareDelays(); // One can take a whole step.
           RoutedClient routed = connected(world);
           stall(world, routed, stallSeconds, refusesConnections);
           Kv hasty = routed.client.kv().withTimeout(STEP);
@@ -134,6 +135,7 @@ class RedialSimulationTest {
     Simulation.run(
         1,
         world -> {
+          world.events().endRareDelays(); // One can take a whole step.
           RoutedClient routed = connected(world);
           stall(world, routed, 40, true);
           world.await(failedRead(routed.client));
