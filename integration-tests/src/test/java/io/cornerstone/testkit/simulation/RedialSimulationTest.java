@@ -99,6 +99,7 @@ class RedialSimulationTest {
     Simulation.run(
         1,
         world -> {
+          world.events().endRareDelays(); // One can take a whole step.
           RoutedClient routed = connected(world);
           Client client =
               hasAccessControl ? administrator(world, routed.client).client : routed.client;
@@ -140,7 +141,7 @@ class RedialSimulationTest {
           stall(world, routed, 40, true);
           world.await(failedRead(routed.client));
           CompletableFuture<?> write = routed.client.kv().put("key", "once");
-          world.advance(Duration.ofSeconds(3));
+          world.advance(Duration.ofMillis(2300)); // Between two of the channel's own attempts.
           routed.nextConnections = Optional.of(followers(world).get(2));
           world.advance(STEP);
           assertThat(write).isCompleted();
