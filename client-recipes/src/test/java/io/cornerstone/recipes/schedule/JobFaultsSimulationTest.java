@@ -73,6 +73,8 @@ class JobFaultsSimulationTest {
           fleet.start(true).process().jumpClock(Duration.ofDays(4_000));
           world.advance(Duration.ofSeconds(10));
           fleet.suffer(30);
+          // Long runs can keep the instance with the wrong clock catching up for a whole minute.
+          fleet.jobs.forEach(Workload::endLongRuns);
           fleet.settle();
         });
   }

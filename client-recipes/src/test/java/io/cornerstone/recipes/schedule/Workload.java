@@ -25,6 +25,7 @@ final class Workload {
   private final World world;
   private final List<Running> running = new ArrayList<>();
   private final List<Long> tokens = new ArrayList<>();
+  private boolean hasLongRuns = true;
 
   private static final class Running {
     final Instance instance;
@@ -56,6 +57,10 @@ final class Workload {
         .forEach(run -> run.mayOverlap = true);
   }
 
+  void endLongRuns() {
+    hasLongRuns = false;
+  }
+
   /** Tokens start again after a restore. */
   void restored() {
     tokens.clear();
@@ -84,7 +89,7 @@ final class Workload {
   }
 
   private void work(Running own, JobRun run, String id) throws Exception {
-    int dice = world.random().nextInt(40);
+    int dice = world.random().nextInt(hasLongRuns ? 0 : 12, 40);
     if (dice == 0) {
       own.mayOverlap = true;
       own.instance.sleepUninterruptibly(Duration.ofSeconds(world.random().nextInt(20)));
