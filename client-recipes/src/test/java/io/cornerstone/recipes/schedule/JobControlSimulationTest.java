@@ -13,7 +13,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.testkit.simulation.RareDelays;
+import io.cornerstone.recipes.TappedClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -194,16 +194,19 @@ class JobControlSimulationTest {
   void aCallRightAfterTheDeletionOfAllKeysSaysThatTheJobComesBack() {
     Stage.run(
         stage -> {
-          RareDelays.switchOff(stage.world); // The call must come before the new registration.
-          CoordinatedJob job =
-              stage.start("a", "01 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
+          TappedClient tap = new TappedClient(stage.start("a", "01 12:00").coordinator().client());
+          CoordinatedJob job = Coordinator.of(tap.client()).schedule(JOB, NIGHTLY, stage::note);
           for (ThrowingCallable call :
               List.<ThrowingCallable>of(job::runNow, job::pause, job::resume)) {
             stage.pass(5);
+            tap.calls.clear();
+            var registration = tap.holdNext("commit");
             stage.world.await(stage.client.kv().delete(KeyRange.all()));
+            stage.world.await("the new registration", () -> tap.calls.contains("commit"));
             assertThatIllegalStateException()
                 .isThrownBy(call)
                 .withMessageContainingAll(JOB, "this instance is registering the job again");
+            registration.complete(null);
           }
           stage.pass(5);
           job.runNow();
