@@ -18,6 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The loss of the leader, in simulated time. The election timeout is one second. */
 class FailOverTest {
@@ -40,11 +42,14 @@ class FailOverTest {
     return fleet.site().events().now() - start;
   }
 
-  @Test
-  void aWriteThatWasLostWithTheLeaderFailsSoonAndIsNotRepeated() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWriteThatWasLostWithTheLeaderFailsSoonAndIsNotRepeated(boolean hasRareDelays) {
     final Fleet fleet = formed(1, 3);
-    fleet.site().events().endRareDelays();
-    fleet.site().run(SECOND / 2); // Those in progress end.
+    if (!hasRareDelays) {
+      fleet.site().events().endRareDelays();
+      fleet.site().run(SECOND / 2); // Those in progress end.
+    }
     final RunningMember follower = follower(fleet);
     final SimInstance leader = fleet.leader().orElseThrow();
     fleet
@@ -59,6 +64,9 @@ class FailOverTest {
 
     final CompletableFuture<Outcome> write = put(follower);
     fleet.site().run(3 * SECOND / 2);
+    if (hasRareDelays) {
+      fleet.site().await("the end of the write", write::isDone);
+    }
 
     assertThat(write).isDone();
     assertThat(Scenario.refusalOf(write)).isEqualTo(EtcdError.TIMEOUT_DUE_TO_LEADER_FAIL);
