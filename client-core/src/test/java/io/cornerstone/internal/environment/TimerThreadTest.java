@@ -144,7 +144,7 @@ class TimerThreadTest {
       Thread first = timerThread();
       boolean hasSystemLoader = first.getContextClassLoader() == ClassLoader.getSystemClassLoader();
       pending.close();
-      first.join();
+      awaitEnd(first);
 
       Registration next = TimerThread.schedule(Duration.ofDays(1), () -> {});
       Thread second = timerThread();
@@ -155,8 +155,15 @@ class TimerThreadTest {
       boolean isKept = second.equals(timerThread());
       next.close();
       TimerThread.endIfIdle();
-      second.join();
+      awaitEnd(second);
       return "value %s, system loader %s, kept %s".formatted(value.join(), hasSystemLoader, isKept);
+    }
+
+    private static void awaitEnd(Thread thread) throws InterruptedException {
+      thread.join(30_000);
+      if (thread.isAlive()) {
+        throw new AssertionError("the idle thread has not ended");
+      }
     }
 
     private static Thread timerThread() {
