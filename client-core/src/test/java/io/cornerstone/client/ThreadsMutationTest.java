@@ -65,6 +65,8 @@ class ThreadsMutationTest extends PlantedBugs {
             "it ends at the time of a cancelled timer",
             "else if (endAtNanos - now <= 0)",
             "else if (wakeAtNanos - now <= 0)"),
+        ofTimerThread(
+            "it ignores the request to end", "owner.isRunningTask || !PENDING.isEmpty()", "true"),
         ofTimerThread("it never ends", "else if (endAtNanos - now <= 0)", "else if (false)"),
         ofTimerThread(
             "it inherits from the first caller",

@@ -81,7 +81,8 @@ class TimerThreadTest {
 
   @Test
   void threadInheritsNothingAndEndsWhenIdle() throws Exception {
-    assertThat(callAlone(Lifetime.class)).isEqualTo("value null, system loader true, kept true");
+    assertThat(callAlone(Lifetime.class))
+        .isEqualTo("value null, system loader true, kept true, replaced true");
   }
 
   @Test
@@ -131,7 +132,7 @@ class TimerThreadTest {
     }
   }
 
-  /** Starts the thread twice. It ends by itself, and then on request. */
+  /** The first thread ends by itself. The second ends on request, so a third one replaces it. */
   public static final class Lifetime implements Callable<String> {
     private static final InheritableThreadLocal<String> USER = new InheritableThreadLocal<>();
 
@@ -148,15 +149,24 @@ class TimerThreadTest {
 
       Registration next = TimerThread.schedule(Duration.ofDays(1), () -> {});
       Thread second = timerThread();
-      while (second.getState() != Thread.State.TIMED_WAITING) {
-        Thread.onSpinWait(); // While it still runs that task, it would be kept for that reason.
-      }
+      awaitParked(second);
       TimerThread.endIfIdle();
       boolean isKept = second.equals(timerThread());
+      awaitParked(second);
       next.close();
       TimerThread.endIfIdle();
+      Thread third = timerThread();
       awaitEnd(second);
-      return "value %s, system loader %s, kept %s".formatted(value.join(), hasSystemLoader, isKept);
+      awaitEnd(third);
+      return "value %s, system loader %s, kept %s, replaced %s"
+          .formatted(value.join(), hasSystemLoader, isKept, !third.equals(second));
+    }
+
+    /** A thread that still runs a task would be kept for that reason. */
+    private static void awaitParked(Thread thread) {
+      while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
+        Thread.onSpinWait();
+      }
     }
 
     private static void awaitEnd(Thread thread) throws InterruptedException {
