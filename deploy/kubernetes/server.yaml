@@ -82,7 +82,7 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
       containers:
         - name: cornerstone
-          image: cornerstone:0.11.0
+          image: cornerstone:0.12.0
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
