@@ -42,7 +42,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Continues the {@link InstanceFixture} of each release with today's instance and recipes. */
 @ParameterizedClass
 @ValueSource(
-    strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"})
+    strings = {
+      "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0"
+    })
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class InstanceFixtureIT {
