@@ -47,6 +47,12 @@ public final class SessionKeeper implements AutoCloseable {
   private static final Duration PAUSE_FIRST = Duration.ofMillis(50);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
 
+  /**
+   * The longest pause after an attempt that no member has answered. All work of the process waits
+   * for the session after an outage, and the client has already paused between its own attempts.
+   */
+  private static final Duration PAUSE_UNANSWERED_MAX = Duration.ofMillis(500);
+
   /** The longest time for which a new session waits until the lease of the lost one is revoked. */
   private static final Duration REVOCATION_WAIT = Duration.ofSeconds(10);
 
@@ -316,8 +322,15 @@ public final class SessionKeeper implements AutoCloseable {
       }
       lastFailure.set(failure);
       state = State.PAUSING;
-      pause = steps.schedule(failures.next(), this::open);
+      pause = steps.schedule(pauseAfter(failure), this::open);
     }
+  }
+
+  private Duration pauseAfter(Throwable failure) {
+    Duration grown = failures.next();
+    return Failures.isUnanswered(failure) && grown.compareTo(PAUSE_UNANSWERED_MAX) > 0
+        ? Backoff.about(PAUSE_UNANSWERED_MAX, client)
+        : grown;
   }
 
   private void end() {

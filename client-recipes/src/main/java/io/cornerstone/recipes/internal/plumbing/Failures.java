@@ -88,7 +88,11 @@ public final class Failures {
 
   /** Whether no member has answered the call. */
   public static boolean isUnanswered(Throwable failure) {
-    return has(failure, StatusCode.UNAVAILABLE) || has(failure, StatusCode.DEADLINE_EXCEEDED);
+    return has(failure, StatusCode.UNAVAILABLE) || isTimeout(failure);
+  }
+
+  public static boolean isTimeout(Throwable failure) {
+    return has(failure, StatusCode.DEADLINE_EXCEEDED);
   }
 
   public static boolean isClientClosed(Throwable failure) {
