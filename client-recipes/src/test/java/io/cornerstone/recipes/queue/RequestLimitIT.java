@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.fake.Eventually;
@@ -10,9 +11,15 @@ import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(120)
 class RequestLimitIT {
@@ -38,5 +45,55 @@ class RequestLimitIT {
       Eventually.holds(() -> queue.counts().join().delayed() == 0);
       assertThat(queue.take().join().payload()).isEqualTo(-1L);
     }
+  }
+
+  /** With 24 operations, even the read of a batch's deduplication keys is too long. */
+  @ParameterizedTest
+  @CsvSource({"64, false", "64, true", "24, true"})
+  void concurrentPutsAreStoredOnceAndInOrder(int operationsMax, boolean hasKeys) {
+    TestClusterConfig config =
+        TestClusterConfig.DEFAULT.withMembers(1).withFlags("--max-txn-ops=" + operationsMax);
+    List<Long> items = LongStream.range(0, 160).boxed().toList();
+    try (TestCluster cluster = TestCluster.start(config);
+        Coordinator coordinator = Coordinator.of(cluster.newClient())) {
+      WorkQueue<Long> queue = coordinator.queue("numbers", Codec.DECIMAL).async();
+      List<Long> sent = hasKeys ? Stream.concat(items.stream(), items.stream()).toList() : items;
+
+      List<CompletableFuture<Void>> puts =
+          sent.stream().map(item -> queue.put(item, optionsOf(item, hasKeys))).toList();
+
+      puts.forEach(CompletableFuture::join);
+      assertThat(takeAll(queue)).isEqualTo(items);
+    }
+  }
+
+  @Test
+  void onlyTheItemThatIsTooLargeFails() {
+    TestClusterConfig config =
+        TestClusterConfig.DEFAULT.withMembers(1).withFlags("--max-request-bytes=20000");
+    List<String> items =
+        IntStream.range(0, 30).mapToObj(i -> i + "x".repeat(i == 7 ? 30_000 : 2_000)).toList();
+    try (TestCluster cluster = TestCluster.start(config);
+        Coordinator coordinator = Coordinator.of(cluster.newClient())) {
+      WorkQueue<String> queue = coordinator.queue("texts", Codec.UTF8).async();
+
+      List<CompletableFuture<Void>> puts = items.stream().map(queue::put).toList();
+
+      assertThatThrownBy(puts.get(7)::join).hasMessageContaining("too large");
+      puts.get(29).join();
+      assertThat(takeAll(queue))
+          .isEqualTo(items.stream().filter(item -> !item.equals(items.get(7))).toList());
+    }
+  }
+
+  private static ItemOptions optionsOf(long item, boolean hasKey) {
+    return hasKey ? ItemOptions.DEFAULT.withDeduplicationKey("k" + item) : ItemOptions.DEFAULT;
+  }
+
+  private static <T> List<T> takeAll(WorkQueue<T> queue) {
+    return Stream.generate(() -> queue.tryTake().join())
+        .takeWhile(Optional::isPresent)
+        .map(delivery -> delivery.orElseThrow().payload())
+        .toList();
   }
 }
