@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -63,6 +64,22 @@ public final class TappedClient {
         call ->
             () ->
                 call.get().thenCompose(answer -> CompletableFuture.<Object>failedFuture(failure)));
+  }
+
+  /** As {@link #loseNextAnswer}, for each of the next calls whose answer matches. */
+  public void loseAnswers(String method, int count, Predicate<Object> isLost, Throwable failure) {
+    for (int i = 0; i < count; i++) {
+      onNext(
+          method,
+          call ->
+              () ->
+                  call.get()
+                      .thenCompose(
+                          answer ->
+                              isLost.test(answer)
+                                  ? CompletableFuture.failedFuture(failure)
+                                  : CompletableFuture.completedFuture(answer)));
+    }
   }
 
   /** The next call of this name is sent once the returned future is completed. */

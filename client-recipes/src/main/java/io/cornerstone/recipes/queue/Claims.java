@@ -353,17 +353,19 @@ final class Claims<T> {
           outcome -> {
             size.noteDoubt(outcome.doubt());
             outcome.accept(
-                answer -> claimed(own, chain, places, answer),
+                answer -> {
+                  if (answer.succeeded()) {
+                    claimed(own, chain, places, answer);
+                  } else {
+                    recover(own, chain, places, answer, outcome.doubt());
+                  }
+                },
                 failure -> notClaimed(chain, places, failure, outcome));
           },
           failure -> revoke(places, failure));
     }
 
     private void claimed(Fence own, ClaimChain chain, List<ContenderKey> places, TxnResult answer) {
-      if (!answer.succeeded()) {
-        recover(own, chain, places, answer);
-        return;
-      }
       fence = new Fence(own.place(), answer.revision());
       List<Won> won = chain.won(answer.nested(1), answer.revision());
       spec.recent().note(answer.revision());
@@ -406,7 +408,12 @@ final class Claims<T> {
     }
 
     /** An attempt whose response was lost has changed the fence, or another client has. */
-    private void recover(Fence own, ClaimChain chain, List<ContenderKey> places, TxnResult answer) {
+    private void recover(
+        Fence own,
+        ClaimChain chain,
+        List<ContenderKey> places,
+        TxnResult answer,
+        @Nullable Throwable doubt) {
       Optional<KeyValue> key = answer.get(0).first();
       fence = key.map(kv -> new Fence(own.place(), kv.modRevision())).orElse(null);
       List<Won> won =
@@ -415,25 +422,9 @@ final class Claims<T> {
                   .mapToObj(i -> answer.get(i).kvs())
                   .flatMap(List::stream)
                   .toList());
-      if (won.isEmpty()) {
-        finish(places, won);
-        return;
-      }
-      Txn bodies =
-          client
-              .txn()
-              .then(
-                  won.stream()
-                      .map(w -> Op.get(layout.content(ItemIds.idOf(w.entry().key()))))
-                      .toList());
       await(
-          Retry.untilAnswered(client, bodies::commit, this::isOver),
-          read ->
-              finish(
-                  places,
-                  IntStream.range(0, won.size())
-                      .mapToObj(i -> won.get(i).with(read.get(i)))
-                      .toList()),
+          new PayloadRead(client, layout, won, this::isOver).start(doubt),
+          items -> finish(places, items),
           failure -> revoke(places, failure));
     }
 
