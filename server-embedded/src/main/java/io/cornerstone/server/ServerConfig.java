@@ -188,146 +188,196 @@ public final class ServerConfig {
     return with(changed -> changed.access = Check.notNull("access", access));
   }
 
-  /** Replaced by {@code storage().dataDir()}. */
+  /**
+   * @deprecated Use {@link StorageConfig#dataDir storage().dataDir()}.
+   */
   @Deprecated
   public Optional<Path> dataDir() {
     return storage().dataDir();
   }
 
-  /** Replaced by {@code storage().walDir()}. */
+  /**
+   * @deprecated Use {@link StorageConfig#walDir storage().walDir()}.
+   */
   @Deprecated
   public Optional<Path> walDir() {
     return storage().walDir();
   }
 
-  /** Replaced by {@code storage().snapshotCount()}. */
+  /**
+   * @deprecated Use {@link StorageConfig#snapshotCount storage().snapshotCount()}.
+   */
   @Deprecated
   public long snapshotCount() {
     return storage().snapshotCount();
   }
 
-  /** Replaced by {@code storage().snapshotCatchUpEntries()}. */
+  /**
+   * @deprecated Use {@link StorageConfig#snapshotCatchUpEntries
+   *     storage().snapshotCatchUpEntries()}.
+   */
   @Deprecated
   public long snapshotCatchUpEntries() {
     return storage().snapshotCatchUpEntries();
   }
 
-  /** Replaced by {@code listeners().clientUrls()}. */
+  /**
+   * @deprecated Use {@link ListenerConfig#clientUrls listeners().clientUrls()}.
+   */
   @Deprecated
   public List<URI> listenClientUrls() {
     return listeners().clientUrls();
   }
 
-  /** Replaced by {@code listeners().advertisedClientUrls()}. */
+  /**
+   * @deprecated Use {@link ListenerConfig#advertisedClientUrls listeners().advertisedClientUrls()}.
+   */
   @Deprecated
   public List<URI> advertiseClientUrls() {
     return listeners().advertisedClientUrls();
   }
 
-  /** Replaced by {@code listeners().peerUrls()}. */
+  /**
+   * @deprecated Use {@link ListenerConfig#peerUrls listeners().peerUrls()}.
+   */
   @Deprecated
   public List<URI> listenPeerUrls() {
     return listeners().peerUrls();
   }
 
-  /** Replaced by {@code listeners().advertisedPeerUrls()}. */
+  /**
+   * @deprecated Use {@link ListenerConfig#advertisedPeerUrls listeners().advertisedPeerUrls()}.
+   */
   @Deprecated
   public List<URI> initialAdvertisePeerUrls() {
     return listeners().advertisedPeerUrls();
   }
 
-  /** Replaced by {@code cluster().initialMembers()}. */
+  /**
+   * @deprecated Use {@link ClusterConfig#initialMembers cluster().initialMembers()}.
+   */
   @Deprecated
   public Map<String, List<URI>> initialCluster() {
     return cluster().initialMembers();
   }
 
-  /** Replaced by {@code cluster().token()}. */
+  /**
+   * @deprecated Use {@link ClusterConfig#token cluster().token()}.
+   */
   @Deprecated
   public String initialClusterToken() {
     return cluster().token();
   }
 
-  /** Replaced by {@code cluster().isReconfigStrict()}. */
+  /**
+   * @deprecated Use {@link ClusterConfig#isReconfigStrict cluster().isReconfigStrict()}.
+   */
   @Deprecated
   public boolean isReconfigStrict() {
     return cluster().isReconfigStrict();
   }
 
-  /** Replaced by {@code cluster().forcesNewCluster()}. */
+  /**
+   * @deprecated Use {@link ClusterConfig#forcesNewCluster cluster().forcesNewCluster()}.
+   */
   @Deprecated
   public boolean forcesNewCluster() {
     return cluster().forcesNewCluster();
   }
 
-  /** Replaced by {@code cluster().learnersMax()}. */
+  /**
+   * @deprecated Use {@link ClusterConfig#learnersMax cluster().learnersMax()}.
+   */
   @Deprecated
   public int learnersMax() {
     return cluster().learnersMax();
   }
 
-  /** Replaced by {@code raft().heartbeatInterval()}. */
+  /**
+   * @deprecated Use {@link RaftConfig#heartbeatInterval raft().heartbeatInterval()}.
+   */
   @Deprecated
   public Duration heartbeatInterval() {
     return raft().heartbeatInterval();
   }
 
-  /** Replaced by {@code raft().electionTimeout()}. */
+  /**
+   * @deprecated Use {@link RaftConfig#electionTimeout raft().electionTimeout()}.
+   */
   @Deprecated
   public Duration electionTimeout() {
     return raft().electionTimeout();
   }
 
-  /** Replaced by {@code raft().isPreVote()}. */
+  /**
+   * @deprecated Use {@link RaftConfig#isPreVote raft().isPreVote()}.
+   */
   @Deprecated
   public boolean isPreVote() {
     return raft().isPreVote();
   }
 
-  /** Replaced by {@code raft().isFirstElectionFast()}. */
+  /**
+   * @deprecated Use {@link RaftConfig#isFirstElectionFast raft().isFirstElectionFast()}.
+   */
   @Deprecated
   public boolean isFirstElectionFast() {
     return raft().isFirstElectionFast();
   }
 
-  /** Replaced by {@code limits().requestBytesMax()}. */
+  /**
+   * @deprecated Use {@link LimitConfig#requestBytesMax limits().requestBytesMax()}.
+   */
   @Deprecated
   public int requestBytesMax() {
     return limits().requestBytesMax();
   }
 
-  /** Replaced by {@code limits().txnOpsMax()}. */
+  /**
+   * @deprecated Use {@link LimitConfig#txnOpsMax limits().txnOpsMax()}.
+   */
   @Deprecated
   public int txnOpsMax() {
     return limits().txnOpsMax();
   }
 
-  /** Replaced by {@code storage().quotaBytes()}. Here, only a negative number means no limit. */
+  /**
+   * @deprecated Use {@link StorageConfig#quotaBytes storage().quotaBytes()}. Here, only a negative
+   *     number means no limit.
+   */
   @Deprecated
   public long quotaBackendBytes() {
     return storage().quotaBytes() == 0 ? -1 : storage().quotaBytes();
   }
 
-  /** Replaced by {@code cluster().joinsExisting()}. */
+  /**
+   * @deprecated Use {@link ClusterConfig#joinsExisting cluster().joinsExisting()}.
+   */
   @Deprecated
   public ClusterState clusterState() {
     return cluster().joinsExisting() ? ClusterState.EXISTING : ClusterState.NEW;
   }
 
-  /** Replaced by {@link #DEFAULT} and the {@code with} methods. */
+  /**
+   * @deprecated Use {@link #DEFAULT} and the {@code with} methods.
+   */
   @Deprecated
   public static Builder builder() {
     return new Builder();
   }
 
-  /** Replaced by {@link ClusterConfig#joinsExisting}. */
+  /**
+   * @deprecated Use {@link ClusterConfig#joinsExisting}.
+   */
   @Deprecated
   public enum ClusterState {
     NEW,
     EXISTING
   }
 
-  /** Replaced by {@link ServerConfig#DEFAULT} and the {@code with} methods. For one thread. */
+  /**
+   * @deprecated Use {@link ServerConfig#DEFAULT} and the {@code with} methods. For one thread.
+   */
   @Deprecated
   public static final class Builder {
     private final Draft draft = new Draft();

@@ -362,7 +362,7 @@ public final class Session implements AutoCloseable {
    *
    * @param initial makes the object for this session if there is none. If several threads make one
    *     at the same time, they all get the same.
-   * @deprecated Only meant for the recipes.
+   * @deprecated Only meant for the recipes. Nothing replaces it.
    */
   @Deprecated
   public <T> T attachment(Class<T> type, Supplier<? extends T> initial) {
@@ -383,8 +383,8 @@ public final class Session implements AutoCloseable {
   }
 
   /**
-   * @deprecated Only meant for the recipes. Unlike {@link #takeSuffix}, this method never returns a
-   *     suffix that was used before.
+   * @deprecated Only meant for the recipes. Name keys of your own after {@link #leaseId}. Unlike
+   *     {@link #takeSuffix}, this method never returns a suffix that was used before.
    */
   @Deprecated
   public String uniqueSuffix() {
@@ -415,7 +415,8 @@ public final class Session implements AutoCloseable {
   /**
    * Ends the session. For recipes whose request was refused because the lease does not exist.
    *
-   * @deprecated Only meant for the recipes. The session notices the loss with its next renewal.
+   * @deprecated Only meant for the recipes. Nothing replaces it, since the session notices the loss
+   *     with its next renewal.
    */
   @Deprecated
   public void leaseIsGone() {

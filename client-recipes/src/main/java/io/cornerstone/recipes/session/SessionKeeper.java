@@ -202,7 +202,7 @@ public final class SessionKeeper implements AutoCloseable {
   /**
    * As {@link Session#attachment}, for an object that all sessions of this keeper inherit.
    *
-   * @deprecated Only meant for the recipes.
+   * @deprecated Only meant for the recipes. Nothing replaces it.
    */
   @Deprecated
   public <T> T attachment(Class<T> type, Supplier<? extends T> initial) {
