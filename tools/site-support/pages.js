@@ -1,11 +1,11 @@
 // Builds the pages of the site from the Markdown of the checkout in the current folder.
-// Usage: node pages.js SOURCE_URL FOLDER, with Zensical on the PATH. The result is FOLDER/site.
+// Usage: node pages.js SOURCE_URL FOLDER VERSION, with Zensical on the PATH and the Javadoc in FOLDER/api. The result is FOLDER/site.
 //
 // Zensical reads one folder, so the pages are copied into FOLDER/docs, each with its path in the checkout.
 // Zensical checks the links between pages and their anchors. This script checks the links to other files.
 
 import { spawnSync, execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { posix as path } from 'node:path';
 import process from 'node:process';
 
@@ -16,8 +16,9 @@ const CODE_BLOCK = /(^```[^]*?^```$)/m;
 const LINK = /(`[^`\n]+`)|\]\((?![a-z]+:)([^)#\s]+)(#[^)\s]*)?\)/g;
 const UNCHECKED_LINK = /\]\([^)\s]*\s.*|^\[[^\]]+\]: .*|<(?:a|img) .*/gm; // With a title or a space, by reference, or in HTML.
 const LIST_OR_TABLE = /^([-*] |\d+\. |\|)/;
+const JAVA_SOURCE = /\/src\/(?:main|simulation)\/java\/(.+)\.java$/;
 
-const [sourceUrl = '', folder = ''] = process.argv.slice(2);
+const [sourceUrl = '', folder = '', version = ''] = process.argv.slice(2);
 const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { encoding: 'utf8' })
   .split('\0')
   .filter((file) => existsSync(file));
@@ -30,6 +31,21 @@ const problems = [];
 /** @param {string} page */
 function read(page) {
   return readFileSync(page, 'utf8');
+}
+
+/** @param {string} file of this script's folder */
+function own(file) {
+  return new URL(file, import.meta.url);
+}
+
+/**
+ * Returns the page of the Javadoc for the source file of a class or package, if the Javadoc has one.
+ * @param {string} file
+ */
+function javadocOf(file) {
+  const name = JAVA_SOURCE.exec(file)?.[1]?.replace(/package-info$/, 'package-summary');
+  const page = `javadoc/${name}.html`;
+  return name && existsSync(path.join(folder, 'api', page)) ? page : undefined;
 }
 
 /**
@@ -59,7 +75,8 @@ function addressOf(page, link, anchor) {
   } else if (anchor) {
     problems.push(`${page}: the link to ${link}${anchor} has an anchor, but leads to no page`);
   }
-  return `${sourceUrl.replace(/\/$/, '')}/${target}`;
+  const javadoc = javadocOf(target);
+  return javadoc ? path.relative(path.dirname(page), javadoc) : `${sourceUrl.replace(/\/$/, '')}/${target}`;
 }
 
 /**
@@ -92,8 +109,7 @@ function converted(page) {
   if (parts.some((part) => part.startsWith('\n```mermaid'))) {
     parts.push(`\n<script src="${path.relative(path.dirname(page), 'mermaid/mermaid.min.js')}"></script>\n`);
   }
-  // The changelog names each feature, and would come before the page that explains it.
-  return (page === 'CHANGELOG.md' ? '---\nsearch: {exclude: true}\n---\n' : '') + parts.join('');
+  return parts.join('');
 }
 
 /**
@@ -142,17 +158,41 @@ function placeFor(file) {
   return place;
 }
 
-rmSync(path.join(folder, 'docs'), { recursive: true, force: true });
+/** Puts our search in the place of the theme's worker. A browser finds the libraries only by a path, so they go beside it. */
+function installSearch() {
+  const workers = path.join(folder, 'site/assets/javascripts/workers');
+  const worker = readdirSync(workers).find((file) => /^search\..*\.js$/.test(file));
+  if (!worker) {
+    throw new Error(`the theme has no worker for the search in ${workers}`);
+  }
+  writeFileSync(path.join(workers, 'search.js'), readFileSync(own('search.js'), 'utf8').replace(/ from '(\w+)';/g, " from './$1.js';"));
+  for (const [name, file] of Object.entries({
+    [worker]: 'search-worker.js',
+    'minisearch.js': 'node_modules/minisearch/dist/es/index.js',
+    'minisearch.LICENSE': 'node_modules/minisearch/LICENSE.txt',
+    'stemmer.js': 'node_modules/stemmer/index.js',
+    'stemmer.LICENSE': 'node_modules/stemmer/license',
+  })) {
+    cpSync(own(file), path.join(workers, name));
+  }
+}
+
+['docs', 'theme', 'site'].forEach((old) => rmSync(path.join(folder, old), { recursive: true, force: true }));
 pages.forEach((page) => writeFileSync(placeFor(page), converted(page)));
 images.forEach((image) => cpSync(image, placeFor(image)));
-cpSync(new URL('site.css', import.meta.url), placeFor('site.css'));
+cpSync(own('site.css'), placeFor('site.css'));
+cpSync(own('theme'), path.join(folder, 'theme'), { recursive: true });
 const settings = path.join(folder, 'zensical.yml');
-writeFileSync(settings, `${readFileSync(new URL('zensical.yml', import.meta.url), 'utf8')}nav: ${JSON.stringify(navigation())}\n`);
+const added = Object.entries({ site_name: `Cornerstone ${version}`, repo_url: sourceUrl, nav: navigation() });
+writeFileSync(settings, readFileSync(own('zensical.yml'), 'utf8') + added.map(([name, value]) => `${name}: ${JSON.stringify(value)}\n`).join(''));
 unlisted.forEach((page) => problems.push(`${page}: the navigation lacks this page; link to it from ${INDEX} or CONTRIBUTING.md`));
 
 problems.forEach((problem) => console.error(problem));
 const build = spawnSync('zensical', ['build', '--clean', '--strict', '--config-file', settings], { stdio: 'inherit' });
 if (build.error) {
   throw build.error;
+}
+if (build.status === 0) {
+  installSearch();
 }
 process.exitCode = build.status === 0 && problems.length === 0 ? 0 : 1;

@@ -31,9 +31,9 @@ function build(changes) {
     writeFileSync(path.join(cwd, file), `${text}\n`);
   }
   execFileSync('git', ['init', '--quiet'], { cwd });
-  const run = spawnSync(process.execPath, [SCRIPT, 'https://source.invalid/main/', 'target'], { cwd, encoding: 'utf8' });
-  const frontPage = () => readFileSync(path.join(cwd, 'target/site/index.html'), 'utf8');
-  return { status: run.status, output: run.stdout + run.stderr, frontPage };
+  const run = spawnSync(process.execPath, [SCRIPT, 'https://source.invalid/main/', 'target', '1.2.3'], { cwd, encoding: 'utf8' });
+  const page = (/** @type {string} */ file) => readFileSync(path.join(cwd, 'target/site', file), 'utf8');
+  return { status: run.status, output: run.stdout + run.stderr, page, frontPage: () => page('index.html') };
 }
 
 test('links lead to pages, anchors and source files, and code stays as it is', () => {
@@ -44,6 +44,22 @@ test('links lead to pages, anchors and source files, and code stays as it is', (
   assert.match(frontPage(), /href="docs\/locks.html#etcds---flag">a<.*href="examples\/index.html">b</);
   assert.match(frontPage(), /href="https:\/\/source.invalid\/main\/Lock.java"><code>c</);
   assert.match(frontPage(), /d\[0\]\(e\).*f\[0\]\(g\)\n- h/s);
+});
+
+test('a link to a class or package leads to the Javadoc if that has it, and else to the source', () => {
+  const sources = ['main/java/p/Api.java', 'main/java/p/package-info.java', 'main/java/p/Hidden.java', 'test/java/p/Api.java'].map((one) => `core/src/${one}`);
+  const { status, output, page } = build({
+    ...Object.fromEntries([...sources, 'target/api/javadoc/p/Api.html', 'target/api/javadoc/p/package-summary.html'].map((file) => [file, ''])),
+    'docs/locks.md': sources.map((file) => `[code](../${file})`).join(' '),
+  });
+
+  assert.equal(status, 0, output);
+  assert.deepEqual([...page('docs/locks.html').matchAll(/href="([^"]*)">code</g)].map((link) => link[1]), [
+    '../javadoc/p/Api.html',
+    '../javadoc/p/package-summary.html',
+    'https://source.invalid/main/core/src/main/java/p/Hidden.java',
+    'https://source.invalid/main/core/src/test/java/p/Api.java',
+  ]);
 });
 
 test('lists and tables need no empty line before them', () => {

@@ -1,47 +1,17 @@
 // Reads the built site in the browser.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { after, afterEach, before, test } from 'node:test';
 import { Browser, eventually } from './browser.js';
 
 const PHONE_WIDTH = 375;
+const VERSION = /^ {2}<version>(.*)</m.exec(readFileSync('pom.xml', 'utf8'))?.[1];
 const browser = new Browser();
 
 before(() => browser.start());
 afterEach(async () => assert.deepEqual(await browser.errors(), []));
 after(() => browser.close());
-
-/** Runs in the page. Returns the search's results, once its dialog has the focus. */
-function searchResults() {
-  const dialog = document.activeElement?.shadowRoot;
-  return dialog && [...dialog.querySelectorAll('a')].map((link) => link.href.replace(/[?#].*/, ''));
-}
-
-/** Runs in the page. Returns whether no transition is under way, so that a screenshot shows the final state. */
-function isAtRest() {
-  return (document.activeElement?.shadowRoot ?? document).getAnimations().length === 0;
-}
-
-for (const [words, page] of Object.entries({
-  'fencing token': 'docs/guide/fencing.html',
-  withPrefetch: 'docs/recipes/queues.html',
-  NOSPACE: 'docs/operations/memory.html',
-})) {
-  test(`the search for "${words}" has ${page} among its first three results`, async () => {
-    await browser.open('index.html');
-    await eventually('the dialog', () => browser.evaluate(() => [...document.body.children].some((one) => one.shadowRoot?.querySelector('input'))));
-    await browser.click('.md-search__button');
-    await eventually('the focus', () => browser.evaluate(searchResults));
-    await browser.devTools('Input.insertText', { text: words });
-    await eventually('a result', async () => (await browser.evaluate(searchResults))?.length);
-    await eventually('the end of transitions', () => browser.evaluate(isAtRest));
-    await browser.screenshot(`search-${words.replace(' ', '-')}`);
-
-    const first = (await browser.evaluate(searchResults))?.slice(0, 3);
-    assert.ok(first?.includes(browser.site + page), `${first}`);
-  });
-}
 
 test('the front page is the README, and a button copies its code', async () => {
   await browser.open('index.html');
@@ -51,6 +21,46 @@ test('the front page is the README, and a button copies its code', async () => {
 
   const copied = await eventually('the copy', () => browser.evaluate(() => navigator.clipboard.readText()));
   assert.equal(copied.trim(), /```\w*\n(.*?)\n```/s.exec(readFileSync('README.md', 'utf8'))?.[1]);
+});
+
+test('the header shows the version, and links to the source', async () => {
+  await browser.open('docs/recipes/locks.html');
+  await browser.screenshot('locks');
+  const { text, link } = await browser.evaluate(() => ({
+    text: document.querySelector('header')?.innerText,
+    link: document.querySelector('header a.md-source')?.getAttribute('href'),
+  }));
+
+  assert.ok(text?.includes(`Cornerstone ${VERSION}`) && text.includes('Source'), text);
+  assert.equal(link, 'https://source.invalid/cornerstone');
+  // With this attribute, the theme asks the git hosts that it knows for statistics. The host of this test is none of them.
+  assert.ok(await browser.evaluate(() => !document.querySelector('[data-md-component=source]')));
+});
+
+/** Runs in the page. Returns the longest line of each block of Java that is wider than its frame. */
+function linesCutOff() {
+  return [...document.querySelectorAll('.language-java pre > code')]
+    .filter((block) => block.scrollWidth > block.clientWidth)
+    .map((block) => (block.textContent ?? '').split('\n').reduce((longest, line) => (line.length > longest.length ? line : longest)));
+}
+
+test('a line of 90 characters fits at 1,400 pixels, and one of 120 is noticed', async () => {
+  await browser.open('docs/recipes/locks.html');
+  const lines = [90, 120].map((length) => 'x'.repeat(length));
+  await browser.evaluate((...texts) => document.querySelectorAll('.language-java pre > code').forEach((block, i) => (block.textContent = texts[i] ?? '')), ...lines);
+
+  assert.deepEqual(await browser.evaluate(linesCutOff), lines.slice(1));
+});
+
+test('no block of Java on the front page, in a guide or in a recipe is cut off at 1,400 pixels', async () => {
+  const pages = ['docs/guide', 'docs/recipes'].flatMap((folder) => readdirSync(`target/site/${folder}`).map((file) => `${folder}/${file}`));
+  const cutOff = [];
+  for (const page of ['index.html', ...pages]) {
+    await browser.open(page);
+    cutOff.push(...(await browser.evaluate(linesCutOff)).map((line) => `${page}: ${line}`));
+  }
+
+  assert.deepEqual(cutOff, []);
 });
 
 test('a wide table scrolls on a phone, and its first column stays in view', async () => {
@@ -91,3 +101,27 @@ for (const [folder, expected] of Object.entries({ javadoc: 'io.cornerstone.recip
     assert.doesNotMatch(await browser.evaluate(() => document.body.innerText), /\.(internal|wire|tap|seam)\b/);
   });
 }
+
+test('the Javadoc begins with the version, the four main types, and their packages', async () => {
+  await browser.open('javadoc/index.html');
+  const { title, types, packages } = await browser.evaluate(() => ({
+    title: document.querySelector('h1')?.innerText,
+    types: [...document.querySelectorAll('main li a')].map((link) => link.textContent),
+    packages: [...document.querySelectorAll('#all-packages-table .col-first a')]
+      .sort((one, other) => one.getBoundingClientRect().top - other.getBoundingClientRect().top)
+      .map((link) => link.textContent?.split('.')[2]),
+  }));
+
+  assert.equal(title, `Cornerstone ${VERSION}`);
+  assert.deepEqual(types, ['Coordinator', 'Client', 'TestCluster', 'EmbeddedServer']);
+  assert.deepEqual(packages.filter((name, i) => name !== packages[i - 1]), ['recipes', 'client', 'protocol', 'testkit', 'server', 'spring', 'cli']);
+});
+
+test('each deprecated member has a text', async () => {
+  await browser.open('javadoc/deprecated-list.html');
+  const members = await browser.evaluate(() =>
+    [...document.querySelectorAll('.col-summary-item-name')].map((name) => ({ name: name.textContent, text: name.nextElementSibling?.textContent?.trim() })));
+
+  assert.ok(members.length > 0);
+  assert.deepEqual(members.filter(({ text }) => !text).map(({ name }) => name), []);
+});

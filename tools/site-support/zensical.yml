@@ -1,10 +1,9 @@
-# The settings of Zensical. pages.js adds the navigation.
-site_name: Cornerstone
+# The settings of Zensical. pages.js adds the name with the version, the address of the source, and the navigation.
 copyright: Cornerstone is licensed under the Apache License, Version 2.0.
 use_directory_urls: false # Not every host serves a folder's index.html.
 extra_css: [site.css]
-# There is no repo_url, since the theme would then ask the git host for its statistics.
 theme:
+  custom_dir: theme
   font: false # The default fonts come from another host.
   features: [content.code.copy, navigation.footer, search.highlight]
   palette:
@@ -17,7 +16,7 @@ validation:
 markdown_extensions:
   - tables
   - sane_lists
-  - pymdownx.highlight
+  - pymdownx.highlight: {pygments_lang_class: true} # By this class, the tests find the blocks of Java.
   - pymdownx.superfences:
       custom_fences: [{name: mermaid, class: mermaid}]
   - toc:
