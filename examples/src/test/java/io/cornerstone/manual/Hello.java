@@ -7,9 +7,10 @@ import java.time.Duration;
 
 class Hello {
   public static void main(String[] arguments) throws Exception {
-    try (var server = EmbeddedServer.start(ServerConfig.singleMember(Path.of("hello.etcd")));
-        var coordinator =
-            Coordinator.connect(server.clientUrls().get(0).toString())) { // Or your etcd.
+    var config = ServerConfig.singleMember(Path.of("hello.etcd"));
+    try (var server = EmbeddedServer.start(config);
+        // The address of your etcd works here too.
+        var coordinator = Coordinator.connect(server.clientUrls().get(0).toString())) {
       coordinator
           .lock("locks/report")
           .run(Duration.ofSeconds(30), hold -> System.out.println("I hold the lock"));

@@ -3,9 +3,11 @@ package io.cornerstone.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -47,6 +49,16 @@ class ReadmeFiguresTest {
           .as("bold figures for %s: %s against %s", measure, ours, theirs)
           .hasSize(Math.max(ratio, 1 / ratio) > CLEAR_RATIO ? 1 : 0);
     }
+  }
+
+  @Test
+  void theBenchmarksHaveTheFiguresOfTheConclusion() throws IOException {
+    String readme = Files.readString(Tables.ROOT.resolve("README.md"));
+    String section = readme.substring(readme.indexOf("## Speed"), readme.indexOf("## Read on"));
+    String conclusion = section.substring(section.lastIndexOf('|'));
+    String measured = String.join("", Tables.of("docs/reference/benchmarks.md"));
+
+    assertThat(numbers(conclusion)).isNotEmpty().isSubsetOf(numbers(measured));
   }
 
   private static List<String> numbers(String text) {

@@ -21,9 +21,8 @@ abstract class ReadmePage {
 
   void lock() throws Exception {
     try (var coordinator = Coordinator.connect("http://127.0.0.1:2379")) {
-      coordinator
-          .lock("locks/report")
-          .run(Duration.ofSeconds(30), hold -> writeReport()); // One instance at a time.
+      // One instance of your application at a time writes the report.
+      coordinator.lock("locks/report").run(Duration.ofSeconds(30), hold -> writeReport());
     }
   }
 
@@ -41,7 +40,8 @@ abstract class ReadmePage {
                 System.out.println("I stop the consumer");
               }
             });
-    task.awaitLeadership(Duration.ofSeconds(30)); // lead returns at once, and Hello would end.
+    // Without this wait, Hello would end before it leads.
+    task.awaitLeadership(Duration.ofSeconds(30));
   }
 
   void job(Coordinator coordinator) throws Exception {
@@ -49,14 +49,13 @@ abstract class ReadmePage {
         "invoices",
         Schedule.cron("0 2 * * MON-FRI", ZoneId.of("Europe/Berlin")),
         run -> bill(run.scheduledAt()));
-    coordinator
-        .closeOnShutdown()
-        .awaitClose(); // Only in a main method that has nothing else to do.
+    // Only in a main method that has nothing else to do:
+    coordinator.closeOnShutdown().awaitClose();
   }
 
   long client(Coordinator coordinator) throws Exception {
     Client client = coordinator.client();
-    client.watch().prefix("hosts/").listen(event -> System.out.println(event)).created().join();
+    client.watch().prefix("hosts/").listen(System.out::println).created().join();
 
     var lease = client.leases().grant(Duration.ofMinutes(1)).join();
     client.kv().put("hosts/a", "up", PutOptions.DEFAULT.withLease(lease.id())).join();
