@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,11 @@ class ManualTest {
   private static final Pattern JAVADOC = Pattern.compile("(?s)<pre>\\{@code\\R(.*?)}</pre>");
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```");
   private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#\\s]*)#?([^)\\s]*)\\)");
+  private static final Pattern OMISSION = Pattern.compile("(?m)^ *// \\.\\.\\.$");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
+
+  /** The site shows this many characters of a line of code, at a width of 1,400 pixels. */
+  private static final int COLUMNS = 90;
 
   @Test
   void allJavaCodeIsPartOfASource() throws IOException {
@@ -38,13 +43,63 @@ class ManualTest {
       for (MatchResult block : JAVA.matcher(Files.readString(page)).results().toList()) {
         String code = block.group(1);
         blocks++;
-        if (!sources.contains(withoutLayout(code))) {
+        if (!isPartOfASource(code, sources)) {
           missing.add(ROOT.relativize(page) + ":\n" + code);
         }
       }
     }
     assertThat(blocks).isPositive();
     assertThat(missing).as("code that no example and no class of this package has").isEmpty();
+  }
+
+  /** A line {@code // ...} stands for any code between two parts of the same source file. */
+  private static boolean isPartOfASource(String code, String sources) {
+    String parts =
+        OMISSION
+            .splitAsStream(code)
+            .map(part -> Pattern.quote(withoutLayout(part)))
+            .collect(Collectors.joining("[^\\n]*?"));
+    return Pattern.compile(parts).matcher(sources).find();
+  }
+
+  @Test
+  void anOmissionJoinsOnlyThePartsOfOneFileInTheirOrder() {
+    String sources = "a();b();c();\nd();\n";
+
+    assertThat(isPartOfASource("a();\n// ...\nc();\n", sources)).isTrue();
+    assertThat(isPartOfASource("a();\nc();\n", sources)).isFalse();
+    assertThat(isPartOfASource("c();\n// ...\na();\n", sources)).isFalse();
+    assertThat(isPartOfASource("a();\n// ...\nd();\n", sources)).isFalse();
+  }
+
+  @Test
+  void theCodeOfTheGuidesAndRecipesFitsThePage() throws IOException {
+    assertThat(codeOfGuidesAndRecipes().stream().flatMap(String::lines))
+        .isNotEmpty()
+        .filteredOn(line -> line.length() > COLUMNS)
+        .isEmpty();
+  }
+
+  @Test
+  void theCodeOfTheGuidesAndRecipesClosesItsBraces() throws IOException {
+    assertThat(codeOfGuidesAndRecipes())
+        .isNotEmpty()
+        .filteredOn(code -> code.replace("{", "").length() != code.replace("}", "").length())
+        .isEmpty();
+  }
+
+  /** Returns the blocks of Java and Kotlin, also those of the front page. */
+  private static List<String> codeOfGuidesAndRecipes() throws IOException {
+    List<String> blocks = new ArrayList<>();
+    for (Path page : files(".md")) {
+      if (ROOT.relativize(page).toString().matches("README.md|docs.(guide|recipes).*")) {
+        String text = Files.readString(page);
+        Stream.of(JAVA, KOTLIN)
+            .flatMap(language -> language.matcher(text).results())
+            .forEach(block -> blocks.add(block.group(1)));
+      }
+    }
+    return blocks;
   }
 
   @Test

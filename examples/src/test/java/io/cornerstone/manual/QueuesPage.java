@@ -41,7 +41,8 @@ abstract class QueuesPage extends Surroundings {
         4,
         photo -> {
           if (photo.isBlank()) {
-            throw new PermanentFailureException("the photo has no name"); // A dead letter at once.
+            // The item becomes a dead letter at once.
+            throw new PermanentFailureException("the photo has no name");
           }
           shrink(photo);
         });
