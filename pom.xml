@@ -48,7 +48,7 @@
     <!-- The JUnit tags that are left out. -->
     <test.excluded>long</test.excluded>
     <!-- The slowest classes *Test. tools/test leaves them to mvn verify. -->
-    <test.slow>**/AgeCostTest.java,**/ExplorationTest.java,**/WorkEndSimulationTest.java,**/OrchestratorSimulationTest.java,**/CatchUpTest.java,**/FleetCostTest.java,**/LargeQueueSimulationTest.java,**/SteadyFlowSimulationTest.java,**/BusyAtRestoreSimulationTest.java,**/IdleBehindTheFrontSimulationTest.java,**/AnyAddressSimulationTest.java,**/ArchitectureTest.java,**/ModuleDescriptorsTest.java</test.slow>
+    <test.slow>**/AgeCostTest.java,**/ExplorationTest.java,**/WorkEndSimulationTest.java,**/OrchestratorSimulationTest.java,**/CatchUpTest.java,**/FleetCostTest.java,**/RecoveryTimeSimulationTest.java,**/LargeQueueSimulationTest.java,**/SteadyFlowSimulationTest.java,**/BusyAtRestoreSimulationTest.java,**/IdleBehindTheFrontSimulationTest.java,**/AnyAddressSimulationTest.java,**/ArchitectureTest.java,**/ModuleDescriptorsTest.java</test.slow>
     <test.classes>**/*Test.java</test.classes>
     <!-- The JUnit tags that integration tests need; by default none. -->
     <it.included/>
