@@ -149,9 +149,12 @@ public final class ClientConfig {
    *       endpoints).
    * </ol>
    *
-   * <p>With {@code ETCDCTL_INSECURE_TRANSPORT=false}, the default endpoint and those of {@code
-   * ETCDCTL_ENDPOINTS} that have no scheme use TLS, and {@code ETCDCTL_DISCOVERY_SRV} uses only the
-   * records for TLS.
+   * <p>With {@code ETCDCTL_INSECURE_TRANSPORT=false} or {@code
+   * ETCDCTL_INSECURE_SKIP_TLS_VERIFY=true}, the default endpoint and those of {@code
+   * ETCDCTL_ENDPOINTS} that have no scheme use TLS. The server's certificate is always verified.
+   * With one of these, or with {@code ETCDCTL_INSECURE_DISCOVERY=false}, {@code
+   * ETCDCTL_DISCOVERY_SRV} uses only the records for TLS. A warning names a variable with which
+   * etcdctl would choose other endpoints or another login.
    *
    * <p>A password or its file applies only to a user name of the same source. Empty variables are
    * ignored, and so are variables with other names.
@@ -186,7 +189,8 @@ public final class ClientConfig {
    * name server.
    *
    * <p>An element may list several endpoints, separated by commas. Spaces and quotes around an
-   * endpoint are ignored, and so is {@code user:password@} before the host.
+   * endpoint are ignored, and so are {@code user:password@} before the host and brackets around an
+   * IPv4 address.
    *
    * @throws IllegalArgumentException if there is no endpoint, or one is malformed
    */
@@ -199,6 +203,7 @@ public final class ClientConfig {
     if (draft.endpoints.isEmpty()) {
       throw new IllegalArgumentException("at least one endpoint is needed");
     }
+    Endpoints.requireWholeLogins(draft.endpoints); // Spring has split its list at each comma.
     draft.endpoints.forEach(EndpointSpec::parse);
     return new ClientConfig(draft);
   }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The syntax that all endpoints and URLs of members have in common. */
@@ -21,7 +22,38 @@ public final class Endpoints {
   private static final Pattern AUTHORITY =
       Pattern.compile("(?=[^:]*[A-Za-z_])(?!.*\\.\\.)(\\w[\\w.-]*)(?::(\\d{1,5}))?");
 
-  private static final Pattern LOGIN = Pattern.compile("^(?!unix:/)([\\w+]+://+)?[^/?#]*@");
+  /** What can precede a URL in a list or a message: separators, brackets, quotes and a name. */
+  private static final String BEFORE_URL = "[\\s,;(\\[\"']*+(?:[\\w.-]+=)?";
+
+  private static final String HOST = "(?:\\[[\\w:.%-]+]|[\\w.-]+)";
+
+  /** The place in a text at which another URL with a scheme begins. */
+  private static final Pattern NEXT_URL = Pattern.compile("(?=[\\s,;]" + BEFORE_URL + SCHEME + ")");
+
+  /** The name of a socket file, in which an {@code @} is a character like any other. */
+  private static final String SOCKET_FILE = "unixs?:/(?!/[^/:]*:.*@)";
+
+  /** What precedes a login: a scheme with a name server, any scheme, or one that lacks a sign. */
+  private static final String BEFORE_LOGIN =
+      "(?:dns|dns\\+https|srv)://" + HOST + "(?::\\d+)?/|[\\w+]+://+|https?:?/+";
+
+  /** A login ends at the last {@code @}, since a password can contain any character. */
+  private static final Pattern LOGIN =
+      Pattern.compile(
+          "(?is)^(?!%s%s)(%s(?:%s))?.*@"
+              .formatted(BEFORE_URL, SOCKET_FILE, BEFORE_URL, BEFORE_LOGIN));
+
+  /** A part of a list that can be an endpoint by itself. Every valid endpoint matches. */
+  private static final Pattern WHOLE =
+      Pattern.compile(
+          "(?s)(dns|dns\\+https|srv)://(?!.*://).*|unix:///.*|([\\w+]+://)?([^/?#]*@)?"
+              + HOST
+              + ":0*\\d{1,5}([/?#].*)?");
+
+  /** An IPv4 address in brackets, unless that is the whole text, which is then a list. */
+  private static final Pattern BRACKETED_IPV4 =
+      Pattern.compile(
+          "^(?!\\[[\\d.]+]$)((?:[\\w+]+://)?(?:[^/]*@)?)\\[(\\d{1,3}(?:\\.\\d{1,3}){3})](?![^:/])");
 
   /** Scheme, host, port and a path: all of an endpoint that cannot be a password. */
   private static final Pattern HARMLESS =
@@ -74,7 +106,7 @@ public final class Endpoints {
    * brackets, as {@link List#toString} prints it.
    */
   public static String listHint(String endpoint) {
-    return LIST_BRACKET.matcher(clean(endpoint)).matches()
+    return LIST_BRACKET.matcher(withoutIpv4Brackets(clean(endpoint))).matches()
         ? "; remove the brackets around the list, as in a:2379,b:2379"
         : "";
   }
@@ -82,6 +114,8 @@ public final class Endpoints {
   /**
    * Splits at commas, line ends and {@linkplain #withCommas other separators}, {@linkplain #clean
    * cleans} the parts, and drops empty ones.
+   *
+   * @throws IllegalArgumentException if a comma {@linkplain #requireWholeLogins cuts a login}
    */
   public static List<String> split(String text) {
     final List<String> endpoints = new ArrayList<>();
@@ -97,7 +131,35 @@ public final class Endpoints {
         endpoints.add(endpoint);
       }
     }
+    requireWholeLogins(endpoints);
     return List.copyOf(endpoints);
+  }
+
+  /**
+   * Refuses a list in which a malformed part may be a piece of a password that has a comma. An
+   * error about that part alone would quote it, since its {@code @} is in a later part.
+   *
+   * @throws IllegalArgumentException for such a list, which is never valid
+   */
+  public static void requireWholeLogins(List<String> parts) {
+    int first = 0; // The last part with a scheme, at which a login may have begun.
+    boolean isCut = false;
+    for (int i = 0; i < parts.size(); i++) {
+      final String part = parts.get(i);
+      if (SCHEME.matcher(part).lookingAt()) {
+        first = i;
+        isCut = false;
+      }
+      isCut |= !WHOLE.matcher(part).matches();
+      if (isCut && i > first && part.contains("@")) {
+        final String rest = String.join(",", parts.subList(first, parts.size()));
+        throw new IllegalArgumentException(
+            "malformed endpoint \""
+                + printable(rest)
+                + "\": each part of a list needs a host and a port; write a comma in a password as %2C"
+                + listHint(rest));
+      }
+    }
   }
 
   /** Removes spaces and quotes around an endpoint, and converts its scheme to lower case. */
@@ -114,9 +176,24 @@ public final class Endpoints {
     return endpoint.contains("://") ? endpoint : (usesTls ? "https://" : "http://") + endpoint;
   }
 
-  /** Removes {@code user:password@} before the host. */
+  /** Removes the brackets of {@code [127.0.0.1]:2379}, which etcdctl 3.4 accepts. */
+  public static String withoutIpv4Brackets(String endpoint) {
+    return BRACKETED_IPV4.matcher(endpoint).replaceFirst("$1$2");
+  }
+
+  /**
+   * Removes {@code user:password@} before the host. The URL may be malformed, and the password may
+   * contain any character. In a list or a message, each URL that has a scheme loses its own login.
+   *
+   * <p>In doubt, this removes too much: {@code http://a:1/b@c} and {@code http://a:1,b@c} both
+   * become {@code http://c}, since {@code a} may be a user. Call it before a list is split at its
+   * commas.
+   */
   public static String withoutLogin(String endpoint) {
-    return LOGIN.matcher(endpoint).replaceFirst("$1");
+    return NEXT_URL
+        .splitAsStream(endpoint)
+        .map(url -> LOGIN.matcher(url).replaceFirst("$1"))
+        .collect(Collectors.joining());
   }
 
   /** Returns an endpoint, which may be malformed, with dots for what may be a password. */
@@ -144,7 +221,7 @@ public final class Endpoints {
   public static String requireHost(URI url) {
     final String host = host(url);
     if (host == null) {
-      throw new IllegalArgumentException(url + " has no host");
+      throw new IllegalArgumentException(withoutLogin(url.toString()) + " has no host");
     }
     return host;
   }

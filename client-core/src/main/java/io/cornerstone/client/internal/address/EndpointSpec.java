@@ -106,7 +106,8 @@ public sealed interface EndpointSpec {
 
   private static URI uri(String endpoint) {
     try {
-      return new URI(Endpoints.withScheme(Endpoints.clean(endpoint), false));
+      return new URI(
+          Endpoints.withScheme(Endpoints.withoutIpv4Brackets(Endpoints.clean(endpoint)), false));
     } catch (URISyntaxException e) {
       // The JDK takes the bracket of a list for that of an IPv6 address.
       throw malformed(
@@ -142,6 +143,11 @@ public sealed interface EndpointSpec {
     String domain = path.isEmpty() ? uri.getAuthority() : path;
     if (domain == null || domain.isEmpty() || domain.contains("/")) {
       throw malformed(endpoint, "a domain is needed, as in srv://example.com");
+    }
+    String bare = Endpoints.withoutLogin(uri.toString());
+    if (!bare.equals(uri.toString())) {
+      // After a / ? or # in a password, the start of the login would count as a domain or a server.
+      return serviceName(endpoint, uri(bare));
     }
     return new ServiceName(
         server(path.isEmpty() ? null : uri.getAuthority()), Endpoints.withoutLogin(domain), false);
