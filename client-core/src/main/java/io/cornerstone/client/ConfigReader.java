@@ -131,13 +131,14 @@ final class ConfigReader {
       boolean usesTls = source.needsTls() || !tls().equals(TlsFiles.DEFAULT);
       return usesTls ? config.withEndpoints(LOCAL_WITH_TLS) : config;
     }
+    List<String> endpoints = source.endpoints();
     try {
       ClientConfig asWritten = config.withEndpoints(List.of(text));
       return source.needsTls() ? withHttps(asWritten) : asWritten;
     } catch (IllegalArgumentException e) {
       // A word without a scheme may be a password that has slipped into the list.
       if (source.fromFile().contains("endpoints")
-          && Endpoints.split(text).stream().anyMatch(endpoint -> !endpoint.contains("://"))) {
+          && endpoints.stream().anyMatch(endpoint -> !endpoint.contains("://"))) {
         throw new IllegalArgumentException(
             source.label("endpoints")
                 + ": malformed endpoint: write host:2379 or https://host:2379, separated by commas"

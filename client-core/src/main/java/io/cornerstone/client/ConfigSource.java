@@ -2,10 +2,13 @@ package io.cornerstone.client;
 
 import io.cornerstone.client.internal.config.ConfigFile;
 import io.cornerstone.client.internal.config.Setting;
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.EtcdctlVariables;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.Typed;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -32,9 +35,8 @@ record ConfigSource(
   private static final String FILE = OURS + "CONFIG";
   private static final String ETCDCTL_TOKEN = "ETCDCTL_AUTH_JWT_TOKEN";
   private static final String ETCDCTL_SRV = "ETCDCTL_DISCOVERY_SRV";
-  private static final String ETCDCTL_INSECURE = "ETCDCTL_INSECURE_TRANSPORT";
-  private static final Pattern TRUE = Pattern.compile("(?i)1|t|true");
-  private static final Pattern FALSE = Pattern.compile("(?i)0|f|false");
+  private static final String ETCDCTL_USER = "ETCDCTL_USER";
+  private static final String ETCDCTL_PASSWORD = "ETCDCTL_PASSWORD";
   private static final Set<String> PASSWORDS = Set.of("password", "password-file");
   private static final Pattern NUMBER = Pattern.compile("-?\\d{1,4}");
   private static final Map<String, String> ETCDCTL =
@@ -101,21 +103,38 @@ record ConfigSource(
     if (!file.isEmpty() && ofFile.values.isEmpty() && !source.hasEndpoints()) {
       warnOfEmpty(FileNames.path(file));
     }
-    boolean needsTls = demandsTls(environment) && !ofFile.hasEndpoints() && !ours.hasEndpoints();
+    boolean needsTls = false;
+    if (!ofFile.hasEndpoints() && !ours.hasEndpoints()) {
+      EtcdctlVariables etcdctl = new EtcdctlVariables(environment, LOG::warn);
+      needsTls = source.demandsTls(etcdctl);
+      source.warnOfIgnored(etcdctl);
+    }
     return new ConfigSource(source.values, source.labels, source.fromFile, needsTls);
   }
 
-  private static boolean demandsTls(Map<String, String> environment) {
-    String value = variable(environment, ETCDCTL_INSECURE);
-    if (FALSE.matcher(value).matches()) {
-      return true;
+  private boolean demandsTls(EtcdctlVariables etcdctl) {
+    boolean forTransport = etcdctl.isFalse("ETCDCTL_INSECURE_TRANSPORT");
+    boolean forDiscovery = usesEtcdctlDomain() && etcdctl.isFalse("ETCDCTL_INSECURE_DISCOVERY");
+    boolean forVerification = etcdctl.asksToSkipVerification(endpoints());
+    return forTransport || forDiscovery || forVerification;
+  }
+
+  /** Warns of the variables with which etcdctl would choose other endpoints or another login. */
+  private void warnOfIgnored(EtcdctlVariables etcdctl) {
+    if (usesEtcdctlDomain()) {
+      etcdctl.warnIfSet(
+          "ETCDCTL_DISCOVERY_SRV_NAME",
+          "the client reads the SRV records without that suffix; for other members, set ETCDCTL_ENDPOINTS instead");
+    } else {
+      etcdctl.warnIfSet(ETCDCTL_SRV, "the client uses ETCDCTL_ENDPOINTS; unset one of them");
     }
-    if (!value.isEmpty() && !TRUE.matcher(value).matches()) {
-      LOG.warn(
-          "{} has no effect, since it is neither true nor false; set it to false for TLS",
-          ETCDCTL_INSECURE);
+    if (comesFrom("user", ETCDCTL_USER)) {
+      etcdctl.warnIfSet(ETCDCTL_TOKEN, "the client logs in with ETCDCTL_USER; unset one of them");
     }
-    return false;
+    if (comesFrom("password", ETCDCTL_USER)) {
+      etcdctl.warnIfSet(
+          ETCDCTL_PASSWORD, "the client takes the password that follows the colon in ETCDCTL_USER");
+    }
   }
 
   private static ConfigSource ofOurs(Map<String, String> environment) {
@@ -143,16 +162,16 @@ record ConfigSource(
             source.put(name, variable(environment, variable), variable);
           }
         });
-    String user = Typed.login(environment.getOrDefault("ETCDCTL_USER", ""));
-    String password = Typed.withoutReturn(environment.getOrDefault("ETCDCTL_PASSWORD", ""));
+    String user = Typed.login(environment.getOrDefault(ETCDCTL_USER, ""));
+    String password = Typed.withoutReturn(environment.getOrDefault(ETCDCTL_PASSWORD, ""));
     int colon = user.indexOf(':');
     if (colon >= 0) {
-      source.put("user", user.substring(0, colon), "ETCDCTL_USER");
-      source.put("password", user.substring(colon + 1), "ETCDCTL_USER");
+      source.put("user", user.substring(0, colon), ETCDCTL_USER);
+      source.put("password", user.substring(colon + 1), ETCDCTL_USER);
     } else if (!user.isEmpty()) {
-      source.put("user", user, "ETCDCTL_USER");
+      source.put("user", user, ETCDCTL_USER);
       if (!password.isEmpty()) {
-        source.put("password", password, "ETCDCTL_PASSWORD");
+        source.put("password", password, ETCDCTL_PASSWORD);
       }
     } else {
       source.put("token", variable(environment, ETCDCTL_TOKEN), ETCDCTL_TOKEN);
@@ -168,13 +187,34 @@ record ConfigSource(
     return Typed.value(environment.getOrDefault(name, ""));
   }
 
+  /**
+   * The endpoints, which may still be malformed; empty if they are not set.
+   *
+   * @throws IllegalArgumentException if the list cannot be split
+   */
+  List<String> endpoints() {
+    try {
+      return Endpoints.split(values.getOrDefault("endpoints", ""));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(label("endpoints") + ": " + e.getMessage(), e);
+    }
+  }
+
   private boolean hasEndpoints() {
     return values.containsKey("endpoints");
   }
 
   /** Whether the endpoints are etcdctl's domain, and only its records for TLS may be used. */
   boolean needsTlsRecords() {
-    return needsTls && label("endpoints").equals(ETCDCTL_SRV);
+    return needsTls && usesEtcdctlDomain();
+  }
+
+  private boolean usesEtcdctlDomain() {
+    return comesFrom("endpoints", ETCDCTL_SRV);
+  }
+
+  private boolean comesFrom(String name, String variable) {
+    return values.containsKey(name) && label(name).equals(variable);
   }
 
   /** The text that messages use for a value. A typo in a file can join it with the password. */

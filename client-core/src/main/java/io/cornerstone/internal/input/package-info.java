@@ -14,6 +14,8 @@
  *       {@code etcd_1}. {@code ProxiedHosts} names the proxy of a host in failures.
  *   <li>{@code TokenText}, {@code TokenFile}: tokens of another issuer; {@code TokenText} also
  *       hides them in messages.
+ *   <li>{@code EtcdctlVariables}: the switches of etcdctl for TLS, and warnings of variables that
+ *       work differently here.
  *   <li>{@code PasswordFile}: a password that another program replaces.
  *   <li>{@code PasswordHint}: a likely typing error in a refused password.
  *   <li>{@code GoDuration}, {@code Dns}: durations; SRV and address records.
