@@ -5,12 +5,14 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.EtcdctlVariables;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.TokenFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -20,6 +22,10 @@ import picocli.CommandLine.ScopeType;
 public final class GlobalOptions {
   private static final Duration PING_INTERVAL_MIN = Duration.ofSeconds(10);
   private static final String TOKEN_VARIABLE = "ETCDCTL_AUTH_JWT_TOKEN";
+
+  /** A host and a port, before a path that has an {@code @}. The client ignores that path. */
+  private static final Pattern AT_IN_PATH =
+      Pattern.compile("^((?:https?://)?[^/?#]*:\\d{1,5})[/?#].*@.*");
 
   @Option(
       names = "--endpoints",
@@ -145,6 +151,10 @@ public final class GlobalOptions {
       description = "Print this help.")
   private boolean unusedHelp; // Declares the option for picocli, which handles it itself.
 
+  // The variables that have no option. The first call of config reads them.
+  private boolean hasReadVariables;
+  private boolean variableDemandsTls;
+
   public GlobalOptions() {}
 
   /** Returns the output format; an unknown name ends the command. */
@@ -171,7 +181,11 @@ public final class GlobalOptions {
     if (all.isEmpty()) {
       throw Failure.arguments("at least one endpoint is needed");
     }
-    return all.stream().map(Endpoints::withoutLogin).toList();
+    return all.stream()
+        .map(endpoint -> AT_IN_PATH.matcher(endpoint).replaceFirst("$1"))
+        .map(Endpoints::withoutLogin)
+        .map(Endpoints::withoutIpv4Brackets)
+        .toList();
   }
 
   /** Returns the timeout of a request. */
@@ -182,10 +196,28 @@ public final class GlobalOptions {
   /** Returns the configuration of the client; may prompt for a password. */
   public ClientConfig config(Console console) {
     try {
+      readVariables(console);
       ClientConfig config = withSecret(anonymousConfig(server(), endpoints()));
       return withLogin(config, console);
     } catch (IllegalArgumentException e) {
       throw Failure.arguments(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Reads the variables of etcdctl's other options, and warns once of those that differ here. */
+  private void readVariables(Console console) {
+    if (hasReadVariables) {
+      return;
+    }
+    hasReadVariables = true;
+    EtcdctlVariables etcdctl =
+        new EtcdctlVariables(
+            console.environment(), warning -> console.err().println("Warning: " + warning));
+    variableDemandsTls = etcdctl.asksToSkipVerification(endpoints());
+    etcdctl.warnIfSet(
+        "ETCDCTL_DISCOVERY_SRV", "this command uses --endpoints, by default 127.0.0.1:2379");
+    if (!user.isEmpty()) {
+      etcdctl.warnIfSet(TOKEN_VARIABLE, "this command logs in as the user; set only one of them");
     }
   }
 
@@ -227,13 +259,17 @@ public final class GlobalOptions {
         .withTls(server.tls());
   }
 
-  /** Returns an endpoint with its scheme; see {@link Server#withScheme}. */
+  /**
+   * Returns an endpoint with its scheme; see {@link Server#withScheme}. Call {@link #config} first,
+   * since a variable can demand TLS.
+   */
   public String withScheme(String endpoint) {
     return server().withScheme(endpoint);
   }
 
   private Server server() {
-    return new Server(cacert, cert, key, insecureTransport && secretFile.isEmpty());
+    boolean isPlain = insecureTransport && secretFile.isEmpty() && !variableDemandsTls;
+    return new Server(cacert, cert, key, isPlain);
   }
 
   /**
