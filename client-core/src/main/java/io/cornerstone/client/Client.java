@@ -73,7 +73,7 @@ public interface Client extends Keyspace, AutoCloseable {
    */
   static Client connect(ClientConfig config) {
     requireNonNull(config, "config");
-    PlainEndpoints.warn(config.endpoints(), config.tls());
+    PlainEndpoints.warn(config.endpoints(), config.tls(), !config.memberSyncInterval().isZero());
     return GrpcClient.start(config);
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.fake.FakeDns;
 import io.cornerstone.client.fake.FreePorts;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -80,6 +81,19 @@ class PlainEndpointsIT {
       })
   void isSilentIfAnEndpointUsesTls(String endpoints) {
     assertThat(warnings(endpoints, SHARED)).isEmpty();
+  }
+
+  @Test
+  void withMemberSyncItDoesNotAdviseRemovingTheRule() {
+    ClientConfig config =
+        ClientConfig.DEFAULT
+            .withEndpoints("http://anna:hush@127.0.0.1:" + FreePorts.one())
+            .withTls(SHARED)
+            .withMemberSyncInterval(Duration.ofHours(1));
+    assertThat(CapturedLog.of(() -> Client.connect(config).close()))
+        .containsOnlyOnce("are plain")
+        .contains("WARN", "(shared secret) applies only to the https URLs that members advertise")
+        .doesNotContain("remove", "has no effect", "hush");
   }
 
   @Test

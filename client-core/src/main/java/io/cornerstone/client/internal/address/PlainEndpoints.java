@@ -12,15 +12,33 @@ public final class PlainEndpoints {
 
   private PlainEndpoints() {}
 
-  /** Logs one warning for all such settings, or nothing if any endpoint uses TLS. */
+  /** Warns for endpoints that no member sync replaces. */
   public static void warn(List<String> endpoints, TlsFiles tls) {
+    warn(endpoints, tls, false);
+  }
+
+  /**
+   * Logs one warning for all such settings, or nothing if any endpoint uses TLS.
+   *
+   * @param syncsMembers whether the client moves to the advertised URLs, which may need the
+   *     settings
+   */
+  public static void warn(List<String> endpoints, TlsFiles tls, boolean syncsMembers) {
     List<String> rules = rules(tls);
     if (rules.isEmpty()) {
       return;
     }
     List<EndpointSpec> specs =
         endpoints.stream().map(endpoint -> EndpointSpec.parse(endpoint, tls)).toList();
-    if (specs.stream().noneMatch(PlainEndpoints::usesTls)) {
+    if (specs.stream().anyMatch(PlainEndpoints::usesTls)) {
+      return;
+    }
+    if (syncsMembers) {
+      LOG.warn(
+          "the endpoints {} are plain, so the client's TLS configuration ({}) applies only to the https URLs that members advertise; to encrypt all calls, write the endpoints with https:// or dns+https://",
+          specs,
+          String.join(", ", rules));
+    } else {
       LOG.warn(
           "the client's TLS configuration ({}) has no effect, since none of the endpoints {} uses TLS; write them with https:// or dns+https://, or remove that configuration",
           String.join(", ", rules),
