@@ -11,14 +11,18 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads names and values from a properties or YAML file. */
 public final class ConfigFile {
+  private static final Logger LOG = LoggerFactory.getLogger(ConfigFile.class);
   private static final Pattern YAML_NAME = Pattern.compile("(?s).*\\.(yaml|yml)");
   private static final Pattern YAML_NAME_IN_ANY_CASE = Pattern.compile("(?is).*\\.(yaml|yml)");
   private static final Pattern JSON_NAME = Pattern.compile("(?is).*\\.json");
 
   private static final Pattern COMMENT = Pattern.compile("(?s)\\s*[#!].*");
+  private static final Pattern SLASH_COMMENT = Pattern.compile("(?s)\\s*/[/*].*");
   private static final Pattern ASSIGNMENT = Pattern.compile("(?s)\\s*[\\w.-]+\\h*([=:]).*");
 
   /** A path as Windows shows it. As a property, it would lose its backslashes. */
@@ -37,11 +41,45 @@ public final class ConfigFile {
   public static List<Setting> read(Path file) {
     try {
       String text = TextFile.readOrLatin1(file);
-      return isYaml(file.toString(), text) ? yaml(file, TextFile.read(file)) : properties(text);
+      if (JSON_NAME.matcher(file.toString()).matches()) {
+        refuseComments(text.lines().toList());
+      }
+      if (isYaml(file.toString(), text)) {
+        return yaml(file, TextFile.read(file));
+      }
+      List<Setting> settings = properties(text);
+      settings.forEach(setting -> warnOfQuotedPassword(file, setting));
+      return settings;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the configuration: " + TextFile.reason(e), e);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + " is malformed: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Neither YAML nor properties have comments with slashes, so their errors would miss the cause.
+   * After a colon or a backslash, such a line is a value, as in {@code //server/share/ca.pem}.
+   */
+  private static void refuseComments(List<String> lines) {
+    for (int i = 0; i < lines.size(); i++) {
+      String before = i == 0 ? "" : lines.get(i - 1).strip();
+      boolean isValue = before.endsWith(":") || continues(before);
+      if (!isValue && SLASH_COMMENT.matcher(lines.get(i)).matches()) {
+        throw new IllegalArgumentException(
+            "line " + (i + 1) + " is a comment, which JSON does not allow; remove it");
+      }
+    }
+  }
+
+  /** Quotes are removed from all other values, so people expect that of the password too. */
+  private static void warnOfQuotedPassword(Path file, Setting setting) {
+    String value = setting.value();
+    if (setting.name().equals("password") && !Typed.value(value).equals(Typed.strip(value))) {
+      LOG.warn(
+          "the password in line {} of {} is in quotes, which count as part of it; remove them, or use password-file if they belong to the password",
+          setting.line(),
+          file);
     }
   }
 
