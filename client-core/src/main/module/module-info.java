@@ -47,7 +47,9 @@ module io.cornerstone.client {
       io.cornerstone.spring,
       io.cornerstone.testkit;
   exports io.cornerstone.internal.input to
-      io.cornerstone.server;
+      io.cornerstone.recipes,
+      io.cornerstone.server,
+      io.cornerstone.testkit;
   exports io.cornerstone.internal.keys to
       io.cornerstone.recipes;
   exports io.cornerstone.internal.text to

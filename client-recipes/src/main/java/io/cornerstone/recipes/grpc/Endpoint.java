@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.internal.input.Endpoints;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 
@@ -33,13 +34,20 @@ public record Endpoint(String address, String metadata) {
     requireNonNull(address, "address");
     requireNonNull(metadata, "metadata");
     if (!ADDRESS.matcher(address).matches() || port(address) > PORT_MAX) {
-      throw new IllegalArgumentException("address must be host:port: " + address);
+      throw new IllegalArgumentException(
+          "address must be host:port: " + Endpoints.withoutLogin(address));
     }
   }
 
   /** An endpoint without metadata. */
   public static Endpoint of(String address) {
     return new Endpoint(address, JsonNull.INSTANCE.toString());
+  }
+
+  /** Both components, without a login that the address may have. */
+  @Override
+  public String toString() {
+    return "Endpoint[address=" + Endpoints.withoutLogin(address) + ", metadata=" + metadata + "]";
   }
 
   /** Resolves the host. */

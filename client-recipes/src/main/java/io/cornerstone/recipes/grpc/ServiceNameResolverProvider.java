@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.recipes.discovery.Service;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
@@ -60,7 +61,8 @@ public final class ServiceNameResolverProvider extends NameResolverProvider {
     }
     String path = target.getPath();
     if (path == null || path.length() < 2) {
-      throw new IllegalArgumentException("a target must be etcd:///<service name>: " + target);
+      throw new IllegalArgumentException(
+          "a target must be etcd:///<service name>: " + Endpoints.withoutLogin(target.toString()));
     }
     String name = path.substring(1);
     return new ServiceNameResolver(

@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
+import static io.cornerstone.internal.input.Endpoints.withoutLogin;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.testkit.container.ContainerSupport;
@@ -145,7 +146,7 @@ public sealed interface Backend {
 
     @Override
     public String toString() {
-      return "endpoints:" + String.join(",", endpoints);
+      return "endpoints:" + withoutLogin(String.join(",", endpoints));
     }
   }
 
@@ -186,7 +187,7 @@ public sealed interface Backend {
     throw new IllegalArgumentException(
         "a backend is jvm, process, process:PATH, etcd, etcd:PATH, container, container:IMAGE"
             + " or endpoints:URL,URL, not "
-            + text);
+            + withoutLogin(text));
   }
 
   private static ServerBinary program(String name, String path) {

@@ -1,6 +1,7 @@
 package io.cornerstone.testkit.cluster;
 
 import io.cornerstone.client.maintenance.StatusResult;
+import io.cornerstone.internal.input.Endpoints;
 import java.util.Optional;
 
 /**
@@ -23,7 +24,9 @@ record MemberStatus(TestMember member, Optional<StatusResult> result, String pro
   public String toString() {
     return "%s at %s: %s"
         .formatted(
-            member.name(), member.endpoint(), result.map(MemberStatus::text).orElse(problem));
+            member.name(),
+            Endpoints.withoutLogin(member.endpoint()),
+            result.map(MemberStatus::text).orElse(problem));
   }
 
   private static String text(StatusResult status) {

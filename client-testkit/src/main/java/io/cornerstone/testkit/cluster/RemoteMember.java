@@ -1,9 +1,11 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.internal.input.Endpoints;
+
 /** A member of a cluster that was already running, and that tests must not stop. */
 final class RemoteMember extends TestMember {
   RemoteMember(String endpoint) {
-    super(endpoint.replaceFirst("^https?://", ""), endpoint);
+    super(Endpoints.withoutLogin(endpoint).replaceFirst("^https?://", ""), endpoint);
   }
 
   @Override

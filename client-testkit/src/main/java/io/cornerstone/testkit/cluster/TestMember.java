@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.testkit.event.EventLog;
 import io.cornerstone.testkit.host.Directories;
@@ -187,6 +188,6 @@ public abstract sealed class TestMember
 
   @Override
   public final String toString() {
-    return name + " at " + endpoint + (isRunning() ? "" : " (not running)");
+    return name + " at " + Endpoints.withoutLogin(endpoint) + (isRunning() ? "" : " (not running)");
   }
 }

@@ -2,6 +2,7 @@ package io.cornerstone.testkit.wire;
 
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
+import io.cornerstone.internal.input.Endpoints;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -73,7 +74,7 @@ public final class TcpProxy implements AutoCloseable {
 
   /** Like {@link #before(String, Router)}, on this loopback port; 0 for a free one. */
   public static TcpProxy before(String endpoint, int port, Router router) {
-    URI uri = URI.create(endpoint);
+    URI uri = URI.create(Endpoints.withoutLogin(endpoint));
     ServerSocket listener = bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     TcpProxy proxy =
         new TcpProxy(new InetSocketAddress(uri.getHost(), uri.getPort()), listener, router);

@@ -5,6 +5,7 @@ import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.local.LocalMember;
+import io.cornerstone.internal.input.Endpoints;
 import io.grpc.ChannelCredentials;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,7 +68,7 @@ final class LocalSync {
           LOG.warn("not using {}: the client has TLS settings, and it is not encrypted", address);
         }
       } catch (IllegalArgumentException e) {
-        LOG.debug("a member announces an invalid address: {}", url, e);
+        LOG.debug("a member announces an invalid address: {}", Endpoints.withoutLogin(url), e);
       }
     }
     transport.pool().setPeerTls(peerTls);

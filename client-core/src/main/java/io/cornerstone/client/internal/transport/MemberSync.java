@@ -4,6 +4,7 @@ import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Loop;
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.MemberListRequest;
@@ -117,7 +118,7 @@ final class MemberSync {
         addresses.add(address);
       }
     } catch (IllegalArgumentException e) {
-      LOG.debug("a member announces an invalid address: {}", url, e);
+      LOG.debug("a member announces an invalid address: {}", Endpoints.withoutLogin(url), e);
     }
   }
 
