@@ -74,12 +74,24 @@ public final class CommandLine {
     }
   }
 
-  private static void rejectPositional(String argument, List<String> rest) {
+  private void rejectPositional(String argument, List<String> rest) {
     String first =
         argument.equals("--") ? String.join("", rest.stream().limit(1).toList()) : argument;
-    if (!first.isEmpty()) {
-      throw new BadUsageException("'" + first + "' is not a valid flag. See '--help'.");
+    if (first.isEmpty()) {
+      return;
     }
+    if (lacksPassword("user", "password-file")
+        || lacksPassword("discovery-user", "discovery-password")) {
+      throw new BadUsageException(
+          "an argument is not a valid flag. It is not shown, since it may be the user's password."
+              + " See '--help'.");
+    }
+    throw new BadUsageException("'" + first + "' is not a valid flag. See '--help'.");
+  }
+
+  private boolean lacksPassword(String userFlag, String passwordFlag) {
+    FlagValues.Given user = given.get(userFlag);
+    return user != null && !user.text().contains(":") && !given.containsKey(passwordFlag);
   }
 
   private Flag<?> known(String name, String argument) {

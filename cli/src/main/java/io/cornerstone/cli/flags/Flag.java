@@ -73,7 +73,7 @@ public record Flag<T>(
       return type.parser().parse(text);
     } catch (FlagType.BadValueException e) {
       throw new BadUsageException(
-          "invalid value \"" + text + "\" for " + source + ": " + e.getMessage());
+          "invalid value \"" + text + "\" for " + source + ": " + reason(text, e));
     }
   }
 
@@ -85,8 +85,25 @@ public record Flag<T>(
     try {
       return type.parser().parse(text);
     } catch (FlagType.BadValueException e) {
-      String message = "invalid value \"" + text + "\" for flag --" + name + ": " + e.getMessage();
+      String message = "invalid value \"" + text + "\" for flag --" + name + ": " + reason(text, e);
       throw e.isOfType() ? new BadUsageException(message) : BadUsageException.unreadable(message);
+    }
+  }
+
+  /**
+   * Returns why a value is refused. A parser quotes parts of the value, and a comma in a password
+   * would make a part that no longer looks like a login. So it gets the value without the login.
+   */
+  private String reason(String text, FlagType.BadValueException refusal) {
+    String hidden = UrlLogins.hide(text);
+    if (hidden.equals(text)) {
+      return String.valueOf(refusal.getMessage());
+    }
+    try {
+      type.parser().parse(hidden);
+      return "a URL must not contain a login";
+    } catch (FlagType.BadValueException e) {
+      return String.valueOf(e.getMessage());
     }
   }
 

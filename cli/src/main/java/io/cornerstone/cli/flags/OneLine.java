@@ -4,9 +4,12 @@ package io.cornerstone.cli.flags;
 public final class OneLine {
   private OneLine() {}
 
-  /** Replaces each run of control characters, line breaks included, with one space. */
+  /**
+   * Replaces each run of control characters, line breaks included, with one space, and hides the
+   * logins of URLs.
+   */
   public static String of(String text) {
-    return text.replaceAll("\\p{Cntrl}+", " ").strip();
+    return UrlLogins.hide(text.replaceAll("\\p{Cntrl}+", " ").strip());
   }
 
   /**
