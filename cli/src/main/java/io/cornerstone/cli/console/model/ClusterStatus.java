@@ -1,5 +1,6 @@
 package io.cornerstone.cli.console.model;
 
+import io.cornerstone.cli.ctl.run.Encryption;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.cluster.Member;
 import io.cornerstone.client.cluster.MemberListResult;
@@ -38,7 +39,7 @@ public record ClusterStatus(
     FOLLOWER,
     LEARNER,
     UNREACHABLE,
-    /** It does not answer, but the console probably has no route to it. */
+    /** The console probably has no route to it, or does not call it without encryption. */
     NOT_SEEN,
     HIDDEN
   }
@@ -49,6 +50,7 @@ public record ClusterStatus(
    * @param status null if it has not answered
    * @param lag the number of committed entries that it has not applied
    * @param problem why it has not answered, or the errors that it reports
+   * @param lacksEncryptedUrl whether the console has not called it for that reason
    */
   public record MemberStatus(
       String id,
@@ -57,12 +59,16 @@ public record ClusterStatus(
       Role role,
       @Nullable StatusResult status,
       long lag,
-      String problem) {}
+      String problem,
+      boolean lacksEncryptedUrl) {}
 
   /** An alarm, with the id of the member that has raised it. */
   public record AlarmStatus(String member, String kind) {}
 
-  private record Answer(String url, @Nullable StatusResult status, @Nullable Throwable failure) {}
+  private record Answer(String url, @Nullable StatusResult status, @Nullable Throwable failure) {
+    /** Stands for a member that has not been called, since it has no encrypted URL. */
+    static final Answer UNASKED = new Answer("", null, null);
+  }
 
   /** Asks all members. */
   public static ClusterStatus read(Viewer viewer) {
@@ -76,7 +82,7 @@ public record ClusterStatus(
         endpoints.stream().map(url -> ask(calls, url)).toList().stream()
             .map(CompletableFuture::join)
             .toList();
-    List<Answer> answers = ask(calls, members, direct);
+    List<Answer> answers = ask(calls, members, direct, Encryption.hasOnlyPrivateEndpoints(client));
     Health.Survey survey = survey(members, direct, answers);
     List<MemberStatus> rows = new ArrayList<>();
     for (int i = 0; i < members.size(); i++) {
@@ -95,17 +101,37 @@ public record ClusterStatus(
   }
 
   /** Prefers the answers of the console's endpoints: advertised URLs may not be reachable. */
-  private static List<Answer> ask(Maintenance calls, List<Member> members, List<Answer> direct) {
+  private static List<Answer> ask(
+      Maintenance calls, List<Member> members, List<Answer> direct, boolean needsEncryption) {
     List<CompletableFuture<Answer>> answers = new ArrayList<>();
     for (Member member : members) {
       Answer answer = direct.stream().filter(one -> isFrom(one, member)).findFirst().orElse(null);
-      String url = member.clientUrls().isEmpty() ? "" : member.clientUrls().get(0);
+      String url = urlToCall(member, needsEncryption);
+      if (answer == null && url.isEmpty() && !member.clientUrls().isEmpty()) {
+        answer = Answer.UNASKED;
+      }
       if (answer == null) {
         answer = direct.stream().filter(one -> one.url.equals(url)).findFirst().orElse(null);
       }
       answers.add(answer == null ? ask(calls, url) : CompletableFuture.completedFuture(answer));
     }
     return answers.stream().map(CompletableFuture::join).toList();
+  }
+
+  /**
+   * Returns the member's first URL; empty if it has none that may be called. A call carries the
+   * token of the person who looks, so a console with encrypted endpoints replaces a plain URL. Only
+   * {@code https} can replace it, because a socket file may be on another host.
+   */
+  private static String urlToCall(Member member, boolean needsEncryption) {
+    String first = member.clientUrls().isEmpty() ? "" : member.clientUrls().get(0);
+    if (!needsEncryption || Encryption.isPrivate(first)) {
+      return first;
+    }
+    return member.clientUrls().stream()
+        .filter(url -> url.startsWith("https://"))
+        .findFirst()
+        .orElse("");
   }
 
   private static CompletableFuture<Answer> ask(Maintenance calls, String url) {
@@ -125,12 +151,15 @@ public record ClusterStatus(
   private static Health.Survey survey(
       List<Member> members, List<Answer> direct, List<Answer> answers) {
     List<StatusResult> statuses = new ArrayList<>();
+    List<Member> unasked = new ArrayList<>();
     boolean hasRoute = false;
     for (int i = 0; i < members.size(); i++) {
       Answer answer = answers.get(i);
       if (answer.status != null && isFrom(answer, members.get(i))) {
         statuses.add(answer.status);
         hasRoute |= members.get(i).clientUrls().contains(answer.url);
+      } else if (answer.equals(Answer.UNASKED)) {
+        unasked.add(members.get(i));
       }
     }
     return new Health.Survey(
@@ -138,12 +167,14 @@ public record ClusterStatus(
         (int) members.stream().filter(member -> !member.isLearner()).count(),
         statuses,
         direct.stream().anyMatch(answer -> answer.status == null),
-        hasRoute);
+        hasRoute,
+        unasked);
   }
 
   private static MemberStatus row(Member member, Answer answer, Health.Survey survey) {
     StatusResult status = isFrom(answer, member) ? answer.status : null;
     boolean leads = member.id() == survey.leaderId();
+    boolean isUnasked = answer.equals(Answer.UNASKED);
     Role role;
     String problem;
     long lag = 0;
@@ -153,6 +184,9 @@ public record ClusterStatus(
       role = leads ? Role.LEADER : member.isLearner() ? Role.LEARNER : Role.FOLLOWER;
       problem = String.join("; ", status.errors());
       lag = Math.max(0, committed - status.raft().appliedIndex());
+    } else if (isUnasked) {
+      role = leads ? Role.LEADER : Role.NOT_SEEN;
+      problem = "advertises no encrypted URL, so the console does not call it";
     } else if (answer.failure != null && Failures.is(answer.failure, EtcdError.PERMISSION_DENIED)) {
       role = Role.HIDDEN;
       problem = Failures.text(answer.failure);
@@ -166,7 +200,7 @@ public record ClusterStatus(
               : Failures.text(answer.failure).replaceFirst("(?s) \\(Status at .*", "");
     }
     return new MemberStatus(
-        member.idHex(), member.name(), member.clientUrls(), role, status, lag, problem);
+        member.idHex(), member.name(), member.clientUrls(), role, status, lag, problem, isUnasked);
   }
 
   private static List<AlarmStatus> alarms(Client client) {

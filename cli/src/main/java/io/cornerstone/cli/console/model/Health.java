@@ -1,5 +1,6 @@
 package io.cornerstone.cli.console.model;
 
+import io.cornerstone.client.cluster.Member;
 import io.cornerstone.client.maintenance.StatusResult;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.List;
  */
 public enum Health {
   HEALTHY,
-  /** It has a leader, and the console has no route to some members. */
+  /** It has a leader, and the console has no route or no encrypted URL for some members. */
   PARTLY_SEEN,
   /** It has a leader, but a member is down or reports an error. */
   DEGRADED,
@@ -21,7 +22,7 @@ public enum Health {
   NO_LEADER,
   /** Only a minority answers, and none of them has a leader. */
   NO_MAJORITY,
-  /** The members in sight have no leader, and the console has no route to the others. */
+  /** The members in sight have no leader, and the console cannot ask the others. */
   NO_LEADER_SEEN,
   /** No voter has told its state, and the console cannot tell why. */
   UNKNOWN;
@@ -32,13 +33,15 @@ public enum Health {
    * @param statuses one for each member that has answered
    * @param hasFailedEndpoint whether one of the console's own endpoints has not answered
    * @param hasRoute whether a member has answered at the URL that it advertises
+   * @param unasked the members that the console has not called, since they have no encrypted URL
    */
   record Survey(
       int members,
       int voters,
       List<StatusResult> statuses,
       boolean hasFailedEndpoint,
-      boolean hasRoute) {
+      boolean hasRoute,
+      List<Member> unasked) {
 
     /** Returns the leader of the latest term that has one; 0 for none. */
     long leaderId() {
@@ -50,7 +53,17 @@ public enum Health {
     }
 
     boolean reachesMajority() {
-      return statuses.stream().filter(status -> !status.isLearner()).count() > voters / 2;
+      return answeringVoters() > voters / 2;
+    }
+
+    /** Returns whether a majority answers, or would answer if the unasked voters run. */
+    boolean mayReachMajority() {
+      long unaskedVoters = unasked.stream().filter(member -> !member.isLearner()).count();
+      return answeringVoters() + unaskedVoters > voters / 2;
+    }
+
+    private long answeringVoters() {
+      return statuses.stream().filter(status -> !status.isLearner()).count();
     }
 
     /** Returns whether the silence of a member says anything about it. */
@@ -60,7 +73,9 @@ public enum Health {
 
     /** Returns whether the members that have not answered are probably running. */
     boolean isPartial() {
-      return leaderId() != 0 && !hasFailedEndpoint && !(hasRoute && reachesMajority());
+      boolean haveAllAskedAnswered = statuses.size() + unasked.size() == members;
+      boolean hasNoRoute = !hasFailedEndpoint && !(hasRoute && mayReachMajority());
+      return leaderId() != 0 && (haveAllAskedAnswered || hasNoRoute);
     }
   }
 
@@ -80,7 +95,7 @@ public enum Health {
   private static Health withoutLeader(Survey survey) {
     if (survey.reachesMajority()) {
       return NO_LEADER;
-    } else if (survey.canMissMembers()) {
+    } else if (survey.canMissMembers() && !survey.mayReachMajority()) {
       return NO_MAJORITY;
     }
     return survey.statuses.stream().allMatch(StatusResult::isLearner) ? UNKNOWN : NO_LEADER_SEEN;

@@ -3,7 +3,9 @@ package io.cornerstone.cli.console.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Header;
+import io.cornerstone.client.cluster.Member;
 import io.cornerstone.client.maintenance.StatusResult;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +23,31 @@ class HealthTest {
 
   private static Health.Survey ofThree(
       boolean hasFailedEndpoint, boolean hasRoute, StatusResult... statuses) {
-    return new Health.Survey(3, 3, List.of(statuses), hasFailedEndpoint, hasRoute);
+    return new Health.Survey(3, 3, List.of(statuses), hasFailedEndpoint, hasRoute, List.of());
+  }
+
+  /** Three voters, some of which have no encrypted URL. The others have a route. */
+  private static Health withUnasked(
+      int count, boolean hasFailedEndpoint, StatusResult... statuses) {
+    Member plain = new Member(9, "plain", List.of(), List.of("http://plain:2379"), false);
+    return Health.of(
+        new Health.Survey(
+            3, 3, List.of(statuses), hasFailedEndpoint, true, Collections.nCopies(count, plain)));
+  }
+
+  @Test
+  void aMemberThatWasNotAskedIsNeverDown() {
+    for (boolean hasFailedEndpoint : List.of(false, true)) {
+      assertThat(withUnasked(1, hasFailedEndpoint, member(1, 2, 5), member(2, 2, 5)))
+          .isEqualTo(Health.PARTLY_SEEN);
+      assertThat(withUnasked(1, hasFailedEndpoint, member(1, 0, 5)))
+          .isEqualTo(Health.NO_LEADER_SEEN);
+    }
+  }
+
+  @Test
+  void aMemberThatWasNotAskedDoesNotHideOneThatIsDown() {
+    assertThat(withUnasked(1, false, member(1, 1, 5))).isEqualTo(Health.DEGRADED);
   }
 
   @Test
@@ -72,8 +98,9 @@ class HealthTest {
         List.of(
             new StatusResult(
                 voter.header(), "3.7.0", 2, true, voter.raft(), voter.storage(), List.of()));
-    assertThat(Health.of(new Health.Survey(2, 1, learner, true, true)))
+    assertThat(Health.of(new Health.Survey(2, 1, learner, true, true, List.of())))
         .isEqualTo(Health.NO_MAJORITY);
-    assertThat(Health.of(new Health.Survey(2, 1, learner, false, false))).isEqualTo(Health.UNKNOWN);
+    assertThat(Health.of(new Health.Survey(2, 1, learner, false, false, List.of())))
+        .isEqualTo(Health.UNKNOWN);
   }
 }

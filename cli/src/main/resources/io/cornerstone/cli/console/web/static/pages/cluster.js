@@ -6,7 +6,7 @@ import { meter, plot } from '../lib/plot.js';
 
 /** @typedef {{sizeBytes: number, inUseBytes: number, quotaBytes: number}} Storage */
 /** @typedef {{version: string, header: {revision: number}, raft: {term: number}, storage: Storage}} Status */
-/** @typedef {{id: string, name: string, urls: string[], role: keyof typeof ROLES, status?: Status, lag: number, problem: string}} Member */
+/** @typedef {{id: string, name: string, urls: string[], role: keyof typeof ROLES, status?: Status, lag: number, problem: string, lacksEncryptedUrl: boolean}} Member */
 /** @typedef {{time: number, revision: number, changes: number, readMillis: number}} Sample */
 /** @typedef {{id: string, health: keyof typeof HEALTH, majority: number, members: Member[], alarms: {member: string, kind: string}[], quotaWarning?: string, samples: Sample[]}} Cluster */
 
@@ -84,21 +84,33 @@ function summary({ health, majority, members, alarms }) {
     return notice('warn', 'This version of etcd shows the state of its members only to users with the role root.');
   }
   const { label, tone } = HEALTH[health];
+  const hasUnasked = members.some(({ lacksEncryptedUrl }) => lacksEncryptedUrl);
   return [h('div.tiles', {},
     tile('Health', h(`span.dot.${tone}`, {}, label), `${statuses.length} of ${count(members.length, 'member')} reachable`,
       health === 'NO_MAJORITY' && `; it needs ${majority}`),
     tile('Leader', leader?.name ?? 'none', leader && `in term ${number(leader.status?.raft.term ?? Math.max(...statuses.map(({ raft }) => raft.term)))}`),
     tile('Revision', number(Math.max(0, ...statuses.map(({ header }) => header.revision))), 'grows with each write'),
     tile('Alarms', alarms.length || 'None', 'for a full or damaged database')),
-  health === 'NO_LEADER_SEEN' && h('p.muted', {}, 'The console has no route to the other members. If this lasts, the cluster has lost its majority, or the members in sight are cut off from it.'),
-  health === 'PARTLY_SEEN' && h('p.muted', {}, 'The cluster has a leader, so a majority of its members run. The console has no route to some of them, as through a tunnel. ',
-    'To see their state, add an address for each to --endpoints.')];
+  health === 'NO_LEADER_SEEN' && h('p.muted', {}, hasUnasked ? 'The console does not see the other members. ' : 'The console has no route to the other members. ',
+    'If this lasts, the cluster has lost its majority, or the members in sight are cut off from it.'),
+  health === 'PARTLY_SEEN' && h('p.muted', {}, 'The cluster has a leader, so a majority of its members run. ',
+    hasUnasked ? 'Some advertise no encrypted URL, and the console keeps logins off plain connections. ' : 'The console has no route to some of them, as through a tunnel. ',
+    `To see their state, add an ${hasUnasked ? 'https ' : ''}address for each to --endpoints.`)];
+}
+
+/** @param {Member} member */
+function roleCell({ role, status, problem, lacksEncryptedUrl }) {
+  const isReported = role === 'LEADER' && !status;
+  if (lacksEncryptedUrl) {
+    return [isReported ? [ROLES.LEADER(), h('small', {}, 'as the other members report')] : badge('Not seen'), h('small', {}, problem)];
+  }
+  return [ROLES[role](), problem && h('small', {}, isReported ? 'as the other members report' : role !== 'NOT_SEEN' && problem)];
 }
 
 /** @param {Member[]} rows */
 const members = (rows) => table(rows, ({ id }) => id, [
   { title: 'Name', cell: ({ name, id }) => [h('span.name', {}, name || 'not started'), h('small.mono', {}, id)] },
-  { title: 'Role', cell: ({ role, status, problem }) => [ROLES[role](), problem && h('small', {}, role === 'LEADER' && !status ? 'as the other members report' : role !== 'NOT_SEEN' && problem)] },
+  { title: 'Role', cell: roleCell },
   { title: 'Client URL', cell: ({ urls }) => urls.map((url) => h('div.mono', {}, url)) },
   { title: 'Version', cell: ({ status }) => status?.version },
   {
