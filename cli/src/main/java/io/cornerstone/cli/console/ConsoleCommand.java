@@ -7,11 +7,13 @@ import io.cornerstone.cli.console.model.Failures;
 import io.cornerstone.cli.console.web.ConsoleServer;
 import io.cornerstone.cli.console.web.ConsoleSettings;
 import io.cornerstone.cli.ctl.Ctl;
+import io.cornerstone.cli.ctl.StrayPassword;
 import io.cornerstone.cli.ctl.command.CommandTree;
 import io.cornerstone.cli.ctl.run.Console;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.cli.ctl.run.GlobalOptions;
 import io.cornerstone.cli.flags.ExitCode;
+import io.cornerstone.cli.flags.UrlLogins;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.internal.input.TokenText;
 import java.io.IOException;
@@ -71,7 +73,12 @@ public final class ConsoleCommand {
       new ConsoleCommand().parseAndServe(arguments, process);
       return ExitCode.OK;
     } catch (UnmatchedArgumentException e) { // The rest may be a password.
-      error = "unknown argument " + e.getUnmatched().get(0).split("[=:]", 2)[0] + "; see --help";
+      String first = e.getUnmatched().get(0);
+      String shown =
+          StrayPassword.in(arguments).mayBe(first)
+              ? "(" + StrayPassword.REASON + ")"
+              : UrlLogins.hide(first).split("[=:]", 2)[0];
+      error = "unknown argument " + shown + "; see --help";
       exitCode = ExitCode.USAGE;
     } catch (ParameterException e) {
       error = e.getCause() instanceof Failure failure ? failure.text() : e.getMessage();
@@ -83,7 +90,8 @@ public final class ConsoleCommand {
     } catch (IOException e) {
       error = "cannot start: " + e.getMessage();
     }
-    process.err().println("cornerstone console: " + TokenText.hide(String.valueOf(error)));
+    String printable = UrlLogins.hide(TokenText.hide(String.valueOf(error)));
+    process.err().println("cornerstone console: " + printable);
     return exitCode;
   }
 

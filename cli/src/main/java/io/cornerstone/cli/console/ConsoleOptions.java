@@ -2,6 +2,7 @@ package io.cornerstone.cli.console;
 
 import io.cornerstone.cli.console.web.ConsoleSettings;
 import io.cornerstone.cli.console.web.PublicUrl;
+import io.cornerstone.cli.flags.UrlLogins;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.TlsManagers;
@@ -91,8 +92,12 @@ final class ConsoleOptions {
   ConsoleSettings settings(ClientConfig client) {
     for (String host : allowedHosts) {
       if (!host.matches(HOST)) {
+        String all = String.join(",", allowedHosts); // A comma in a password has split its URL.
+        String shown = UrlLogins.hide(all).equals(all) ? host : all;
         throw new IllegalArgumentException(
-            "--allowed-hosts takes names without a scheme or port, not \"" + host + "\"");
+            "--allowed-hosts takes names without a scheme or port, not \""
+                + UrlLogins.hide(shown)
+                + "\"");
       }
     }
     return new ConsoleSettings(

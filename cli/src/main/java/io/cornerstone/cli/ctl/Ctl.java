@@ -1,10 +1,12 @@
 package io.cornerstone.cli.ctl;
 
+import com.google.common.base.Throwables;
 import io.cornerstone.cli.ctl.command.CommandTree;
 import io.cornerstone.cli.ctl.run.Console;
 import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.cli.ctl.run.GlobalOptions;
+import io.cornerstone.cli.flags.UrlLogins;
 import io.cornerstone.internal.input.TokenText;
 import io.cornerstone.internal.input.Typed;
 import java.io.PrintWriter;
@@ -28,9 +30,12 @@ public final class Ctl {
   private static final String VARIABLE_PREFIX = "ETCDCTL_";
 
   private final Console console;
+  private final StrayPassword stray;
 
-  private Ctl(Console console) {
+  private Ctl(Console console, List<String> arguments) {
     this.console = console;
+    int dashes = arguments.indexOf("--");
+    this.stray = StrayPassword.in(dashes < 0 ? arguments : arguments.subList(0, dashes));
   }
 
   /**
@@ -39,7 +44,7 @@ public final class Ctl {
    * @param arguments the command with its options and operands
    */
   public static int run(List<String> arguments, Console console) {
-    return new Ctl(console).run(arguments);
+    return new Ctl(console, arguments).run(arguments);
   }
 
   private int run(List<String> arguments) {
@@ -52,17 +57,25 @@ public final class Ctl {
     }
     GlobalOptions options = new GlobalOptions();
     try (Context context = new Context(console, options, tail)) {
-      return execute(tree(context, head), helpLast(head));
-    } catch (Failure e) {
-      return fail(e);
+      return runCommand(context, head);
     } catch (RuntimeException e) {
       if (options.isDebug()) {
-        e.printStackTrace(console.err());
+        console.err().print(withoutSecrets(Throwables.getStackTraceAsString(e)));
       }
       return fail(unexpected(e));
     } finally {
       console.out().flush();
       console.err().flush();
+    }
+  }
+
+  private int runCommand(Context context, List<String> arguments) {
+    try {
+      return execute(tree(context, arguments), helpLast(arguments));
+    } catch (Failure e) {
+      int exitCode = fail(e);
+      context.quorumHint().ifPresent(console.err()::println);
+      return exitCode;
     }
   }
 
@@ -86,7 +99,7 @@ public final class Ctl {
 
   /** Takes the defaults of the given options from their variables {@code ETCDCTL_NAME}. */
   public static void readVariables(CommandLine line, List<OptionSpec> options, Console console) {
-    Ctl ctl = new Ctl(console);
+    Ctl ctl = new Ctl(console, List.of());
     line.setDefaultValueProvider(
         argument ->
             argument instanceof OptionSpec option && options.contains(option)
@@ -173,21 +186,37 @@ public final class Ctl {
       return fail(failure);
     }
     CommandLine at = e.getCommandLine();
-    if (e instanceof UnmatchedArgumentException unmatched && !unmatched.isUnknownOption()) {
-      printError(
-          "unknown command \"%s\" for \"%s\"".formatted(unmatched.getUnmatched().get(0), name(at)));
-    } else if (e instanceof UnmatchedArgumentException unmatched) {
-      // The value may be a secret.
-      printError("unknown flag: " + unmatched.getUnmatched().get(0).split("=", 2)[0]);
-    } else {
-      printError(String.valueOf(e.getMessage()));
-    }
+    printError(
+        e instanceof UnmatchedArgumentException unmatched
+            ? unknown(unmatched)
+            : String.valueOf(e.getMessage()));
     console.err().println("Run '" + name(at) + " --help' for usage.");
     return Failure.ERROR;
   }
 
+  private String unknown(UnmatchedArgumentException e) {
+    String command = name(e.getCommandLine());
+    for (String offline : List.of("restore", "status")) {
+      if (command.equals("ctl snapshot") && e.getUnmatched().contains(offline)) {
+        return "unknown command \"%1$s\" for \"ctl snapshot\"; use \"cornerstone utl snapshot %1$s\""
+            .formatted(offline);
+      }
+    }
+    String first = e.getUnmatched().get(0);
+    if (stray.mayBe(first)) {
+      return "unknown argument for \"%s\" (%s)".formatted(command, StrayPassword.REASON);
+    }
+    return e.isUnknownOption()
+        ? "unknown flag: " + first.split("=", 2)[0] // The value may be a secret.
+        : "unknown command \"%s\" for \"%s\"".formatted(first, command);
+  }
+
   private void printError(String text) {
-    console.err().println("Error: " + TokenText.hide(text));
+    console.err().println("Error: " + withoutSecrets(text));
+  }
+
+  private static String withoutSecrets(String text) {
+    return UrlLogins.hide(TokenText.hide(text));
   }
 
   private static String name(CommandLine line) {
@@ -196,7 +225,7 @@ public final class Ctl {
 
   private int fail(Failure failure) {
     if (!failure.text().isEmpty()) {
-      printError(failure.text());
+      printError(stray.hide(failure.text()));
     }
     return failure.exitCode();
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Command lines that need no server. */
@@ -71,6 +72,19 @@ class CtlTest {
     String token = "eyJhbGciOiJIUzI1NiJ9.eyJ1c2VybmFtZSI6ImFubmEifQ.c2lnbmF0dXJl";
     assertThat(run(Map.of(), line.formatted(token).split(" "))).isNotZero();
     assertThat(err.toString(UTF_8)).startsWith("Error: ").doesNotContain("eyJ", "c2lnbmF0dXJl");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "snapshot restore a.db, restore",
+    "snapshot restore a.db --data-dir b --name=c, restore",
+    "snapshot --data-dir b restore a.db, restore",
+    "--data-dir=b snapshot restore a.db, restore",
+    "--user root -w table snapshot status a.db, status"
+  })
+  void namesTheCommandForSnapshotFiles(String line, String command) {
+    assertThat(run(Map.of(), line.split(" "))).isEqualTo(1);
+    assertThat(err.toString(UTF_8)).contains("use \"cornerstone utl snapshot " + command + "\"");
   }
 
   @Test

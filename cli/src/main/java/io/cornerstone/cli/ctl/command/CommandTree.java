@@ -80,7 +80,7 @@ public final class CommandTree {
     addGroup(
         isWanted,
         "snapshot",
-        "Manages etcd node snapshots.",
+        "Saves snapshots. For restore and status, use \"cornerstone utl snapshot\".",
         group -> add(group, new SnapshotSaveCommand(context)));
     add(isWanted, new MoveLeaderCommand(context));
     addGroup(isWanted, "downgrade", "Downgrade related commands.", this::addDowngrade);

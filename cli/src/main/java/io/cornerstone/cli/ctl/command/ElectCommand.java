@@ -73,7 +73,7 @@ final class ElectCommand extends CtlCommand {
   }
 
   private CompletableFuture<Void> pause(Throwable failure) {
-    context().reason(failure);
+    context().debug(failure);
     return new CompletableFuture<Void>().completeOnTimeout(null, 500, TimeUnit.MILLISECONDS);
   }
 

@@ -39,7 +39,7 @@ final class EndpointHealthCommand extends EndpointsCommand {
 
   @Override
   void run() {
-    ClientConfig config = context().options().config(context().console());
+    ClientConfig config = context().config();
     List<Client> clients = new ArrayList<>();
     try {
       List<CompletableFuture<Health>> checks = new ArrayList<>();

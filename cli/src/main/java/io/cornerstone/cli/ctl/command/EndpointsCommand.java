@@ -1,8 +1,11 @@
 package io.cornerstone.cli.ctl.command;
 
 import io.cornerstone.cli.ctl.run.Context;
+import io.cornerstone.cli.ctl.run.Encryption;
 import io.cornerstone.cli.ctl.run.Failure;
+import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.cluster.MemberListResult;
+import io.cornerstone.internal.input.Endpoints;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Option;
@@ -23,11 +26,33 @@ abstract class EndpointsCommand extends CtlCommand {
     }
     try {
       MemberListResult members = client().cluster().memberList().join();
-      return members.members().stream().flatMap(member -> member.clientUrls().stream()).toList();
+      List<String> urls =
+          members.members().stream()
+              .flatMap(member -> member.clientUrls().stream())
+              .map(Endpoints::withoutLogin)
+              .toList();
+      warnOfPlainLogin(urls);
+      return urls;
     } catch (CompletionException e) {
       throw new Failure(
           Failure.ERROR,
           "failed to fetch endpoints from etcd cluster member list: " + context().reason(e));
+    }
+  }
+
+  /** Only warns: etcdctl calls such URLs too, and scripts expect a line for each. */
+  private void warnOfPlainLogin(List<String> urls) {
+    ClientConfig config = context().config();
+    boolean hasLogin = config.credentials().isPresent() || config.tokenSupplier().isPresent();
+    List<String> plain = urls.stream().filter(url -> !Encryption.isPrivate(address(url))).toList();
+    if (hasLogin && !plain.isEmpty() && Encryption.hasOnlyPrivateEndpoints(client())) {
+      context()
+          .console()
+          .err()
+          .println(
+              "Warning: --cluster sends your password or token without encryption to "
+                  + String.join(", ", plain)
+                  + ". To avoid that, list the members in --endpoints and leave out --cluster.");
     }
   }
 

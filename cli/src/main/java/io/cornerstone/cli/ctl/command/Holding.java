@@ -111,7 +111,7 @@ final class Holding implements AutoCloseable {
     try {
       context.client().leases().revoke(lease()).join();
     } catch (CompletionException e) {
-      context.reason(e); // For --debug; the lease expires by itself.
+      context.debug(e); // The lease expires by itself.
     }
   }
 }

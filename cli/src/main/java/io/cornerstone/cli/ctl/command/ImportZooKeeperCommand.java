@@ -83,7 +83,7 @@ final class ImportZooKeeperCommand extends CtlCommand {
 
   /** Allows more time for a request, so that a change of leader does not end a long copy. */
   private ClientConfig config() {
-    ClientConfig config = context().options().config(context().console());
+    ClientConfig config = context().config();
     boolean isShort = config.callTimeout().compareTo(CALL_TIMEOUT_MIN) < 0;
     return isShort ? config.withCallTimeout(CALL_TIMEOUT_MIN) : config;
   }

@@ -3,6 +3,7 @@ package io.cornerstone.cli.ctl.command;
 import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.client.cluster.Cluster;
+import io.cornerstone.client.cluster.MemberAddResult;
 import io.cornerstone.internal.input.Endpoints;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,16 @@ import picocli.CommandLine.Option;
     description = "Adds a member into the cluster.",
     customSynopsis = "ctl member add <memberName> [options]")
 final class MemberAddCommand extends CtlCommand {
+  /** The quorum of two voters is two, so even the removal of the new member needs that member. */
+  private static final String SECOND_VOTER =
+      """
+      Warning: the cluster needs the new member for its quorum from now on. Until that member \
+      runs, writes fail, and so do "member update" and "member remove".
+      If it cannot start, for example because its URL is wrong, restart the first member once \
+      with --force-new-cluster, and then remove that flag. The member keeps its data.
+      Next time, add a member with --learner, and run "member promote" when it has started.\
+      """;
+
   @Option(
       names = "--peer-urls",
       split = ",",
@@ -43,10 +54,11 @@ final class MemberAddCommand extends CtlCommand {
     }
     List<String> urls = Endpoints.split(String.join(",", peerUrls));
     Cluster cluster = client().cluster();
-    context()
-        .show(
-            new MemberViews.Added(
-                await(learner ? cluster.memberAddLearner(urls) : cluster.memberAdd(urls)),
-                words.get(0)));
+    MemberAddResult result =
+        await(learner ? cluster.memberAddLearner(urls) : cluster.memberAdd(urls));
+    context().show(new MemberViews.Added(result, words.get(0)));
+    if (!learner && result.members().stream().filter(member -> !member.isLearner()).count() == 2) {
+      context().console().err().println(SECOND_VOTER);
+    }
   }
 }

@@ -67,7 +67,7 @@ final class MigrateV2Command extends CtlCommand {
     List<String> paths =
         words().isEmpty() ? List.of("") : words().stream().map(NodePaths::clean).toList();
     Migration.Rules rules = new Migration.Rules(paths, prefix.replaceFirst("/$", ""), overwrite);
-    ClientConfig config = context().options().config(context().console());
+    ClientConfig config = context().config();
     Duration timeout = Collections.max(List.of(config.callTimeout(), CALL_TIMEOUT_MIN));
     try (Client client = Client.connect(config.withCallTimeout(timeout))) {
       V2Source source = from.isEmpty() ? V2Source.ofStore(client.kv()) : otherServer(timeout);

@@ -68,7 +68,7 @@ final class SnapshotSaveCommand extends CtlCommand {
 
   /** Each endpoint has its own client, since a login at one cluster is not valid at another. */
   private void saveFromOneOf(List<String> endpoints, Path file) {
-    ClientConfig config = context().options().config(context().console());
+    ClientConfig config = context().config();
     Map<String, Client> clients = new HashMap<>();
     try {
       Map<String, CompletableFuture<StatusResult>> requests = new LinkedHashMap<>();

@@ -4,7 +4,9 @@ import io.cornerstone.cli.ctl.print.Form;
 import io.cornerstone.cli.ctl.print.TableView;
 import io.cornerstone.cli.ctl.print.Text;
 import io.cornerstone.cli.ctl.print.View;
+import io.cornerstone.cli.flags.UrlLogins;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.input.PasswordHint;
@@ -12,6 +14,7 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -24,7 +27,9 @@ public final class Context implements AutoCloseable {
   private final Console console;
   private final GlobalOptions options;
   private final List<String> tail;
+  private @Nullable ClientConfig config;
   private @Nullable Client client;
+  private volatile boolean hasTimedOut;
 
   /**
    * @param tail the arguments after {@code --}
@@ -48,11 +53,21 @@ public final class Context implements AutoCloseable {
     return tail;
   }
 
+  /** Returns the configuration of the client. Only the first call may prompt for a password. */
+  public synchronized ClientConfig config() {
+    ClientConfig made = config;
+    if (made == null) {
+      made = options.config(console);
+      config = made;
+    }
+    return made;
+  }
+
   /** Returns the client, which is created by the first call. */
   public synchronized Client client() {
     Client made = client;
     if (made == null) {
-      made = Client.connect(options.config(console));
+      made = Client.connect(config());
       client = made;
     }
     return made;
@@ -76,9 +91,10 @@ public final class Context implements AutoCloseable {
 
   /** Returns why a request failed, with etcd's message if there is one. */
   public String reason(Throwable thrown) {
+    debug(thrown);
     Throwable cause = Completions.unwrap(thrown);
-    if (options.isDebug()) {
-      console.err().println("debug: " + cause);
+    if (cause instanceof EtcdException e && QuorumCheck.isTimeout(e)) {
+      hasTimedOut = true;
     }
     return cause instanceof EtcdException e ? reason(e) : String.valueOf(cause.getMessage());
   }
@@ -91,6 +107,21 @@ public final class Context implements AutoCloseable {
     boolean isUnreachable =
         failure.code() == StatusCode.UNAVAILABLE || failure.code() == StatusCode.DEADLINE_EXCEEDED;
     return isUnreachable ? EtcdError.CONTEXT_DEADLINE_EXCEEDED.message() + ": " + message : message;
+  }
+
+  /** With {@code --debug}, prints a failure, also one that the command does not report. */
+  public void debug(Throwable thrown) {
+    if (options.isDebug()) {
+      console.err().println(UrlLogins.hide("debug: " + Completions.unwrap(thrown)));
+    }
+  }
+
+  /**
+   * Returns a line that names a missing quorum, if the command has reported a timeout and no
+   * endpoint has a leader. Takes at most a second.
+   */
+  public Optional<String> quorumHint() {
+    return hasTimedOut ? QuorumCheck.hint(client()) : Optional.empty();
   }
 
   /** Prints a response in the selected format. */

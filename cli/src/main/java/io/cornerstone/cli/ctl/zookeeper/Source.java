@@ -72,7 +72,7 @@ public final class Source implements AutoCloseable {
     int slash = bare.indexOf('/');
     String root = slash < 0 ? "/" : bare.substring(slash);
     if ((root.length() > 1 && root.endsWith("/")) || root.contains("//")) {
-      throw new IllegalArgumentException("\"" + root + "\" is not the path of a node");
+      throw new IllegalArgumentException(quoted(root, bare) + " is not the path of a node");
     }
     if (!credentials.isEmpty() && credentials.indexOf(':') < 1) {
       throw new IllegalArgumentException("credentials need a scheme, as in digest:user:password");
@@ -81,21 +81,33 @@ public final class Source implements AutoCloseable {
     if (servers.isEmpty()) {
       throw new IllegalArgumentException("a server such as host:2181 is needed");
     }
-    return new Source(servers.stream().map(Source::address).toList(), root, credentials);
+    return new Source(
+        servers.stream().map(server -> address(server, bare)).toList(), root, credentials);
   }
 
-  private static InetSocketAddress address(String server) {
+  private static InetSocketAddress address(String server, String whole) {
     int colon = server.endsWith("]") ? -1 : server.lastIndexOf(':');
     String host = colon < 0 ? server : server.substring(0, colon);
     try {
       int port = colon < 0 ? PORT : Integer.parseInt(server.substring(colon + 1));
       if (!host.isEmpty()) {
-        return new InetSocketAddress(host, port);
+        // A host with a login cannot be resolved, and the error would quote it.
+        return host.contains("@")
+            ? InetSocketAddress.createUnresolved(Endpoints.printable(host), port)
+            : new InetSocketAddress(host, port);
       }
     } catch (IllegalArgumentException e) {
       // Reported below.
     }
-    throw new IllegalArgumentException("\"" + server + "\" is not a server such as host:2181");
+    throw new IllegalArgumentException(
+        quoted(server, whole) + " is not a server such as host:2181");
+  }
+
+  /** Quotes a part of a connection string, unless the part may belong to a login. */
+  private static String quoted(String part, String whole) {
+    return whole.contains("@")
+        ? "a part of \"" + Endpoints.printable(whole) + "\""
+        : "\"" + part + "\"";
   }
 
   /** Returns the path of the topmost node. */
