@@ -151,7 +151,7 @@ public final class TlsConfig {
   }
 
   /**
-   * Returns the cipher suites for TLS 1.2; empty means those of the JVM or of OpenSSL, of which the
+   * Returns the cipher suites for TLS 1.2; empty means those of Netty's default list, of which the
    * server accepts only the ECDHE suites. Default empty.
    */
   public List<String> cipherSuites() {
@@ -249,19 +249,29 @@ public final class TlsConfig {
     return new TlsConfig(changed);
   }
 
-  /** Sets the allowed common names. Replaces {@link #withAllowedHosts}. */
+  /**
+   * Sets the allowed common names. They replace {@link #withAllowedHosts}; an empty set clears only
+   * the names.
+   */
   public TlsConfig withAllowedNames(Set<String> names) {
     final Draft changed = settings.copy();
     changed.allowedNames = Check.names("allowedNames", names);
-    changed.allowedHosts = Set.of();
+    if (!changed.allowedNames.isEmpty()) {
+      changed.allowedHosts = Set.of();
+    }
     return new TlsConfig(changed);
   }
 
-  /** Sets the allowed host names and IP addresses. Replaces {@link #withAllowedNames}. */
+  /**
+   * Sets the allowed host names and IP addresses. They replace {@link #withAllowedNames}; an empty
+   * set clears only the hosts.
+   */
   public TlsConfig withAllowedHosts(Set<String> hosts) {
     final Draft changed = settings.copy();
     changed.allowedHosts = Check.names("allowedHosts", hosts);
-    changed.allowedNames = Set.of();
+    if (!changed.allowedHosts.isEmpty()) {
+      changed.allowedNames = Set.of();
+    }
     return new TlsConfig(changed);
   }
 
@@ -312,7 +322,8 @@ public final class TlsConfig {
 
   /**
    * Sets the cipher suites for TLS 1.2, by their standard names. Those that the implementation does
-   * not support are ignored.
+   * not support are ignored. If none fits the type of the key, only TLS 1.3 works, and the start
+   * warns of it.
    */
   public TlsConfig withCipherSuites(List<String> suites) {
     final Draft changed = settings.copy();
