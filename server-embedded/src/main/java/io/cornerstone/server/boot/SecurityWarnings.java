@@ -28,6 +28,7 @@ public final class SecurityWarnings {
         Stream.concat(on.clientUrls().stream(), on.httpUrls().stream()).toList();
     warnings.addPort("clientTls", config.clientTls(), clientUrls, on.metricsUrls());
     warnings.addPort("peerTls", config.peerTls(), on.peerUrls(), List.of());
+    OpenPeerPort.warning(config).ifPresent(warnings.lines::add);
     return warnings;
   }
 

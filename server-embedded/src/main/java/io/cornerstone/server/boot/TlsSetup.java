@@ -228,7 +228,7 @@ public final class TlsSetup {
         isPeer && tls.checksAddress());
   }
 
-  private static @Nullable Source<List<X509Certificate>> trusted(TlsConfig tls) {
+  static @Nullable Source<List<X509Certificate>> trusted(TlsConfig tls) {
     if (tls.trustedCaFile().isPresent()) {
       final Path file = tls.trustedCaFile().get();
       return new Source<>(List.of(file), () -> PemFile.certificates(file));
