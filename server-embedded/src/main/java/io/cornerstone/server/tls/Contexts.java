@@ -76,8 +76,9 @@ final class Contexts {
    * The context of connections that the server accepts.
    *
    * @param callers verifies their certificates; null if callers are not asked for one
+   * @param lacksSuite whether TLS 1.2 is enabled, but has no cipher suite for the server's key
    */
-  record Accepting(SslContext ssl, @Nullable CertificateCheck callers) {
+  record Accepting(SslContext ssl, @Nullable CertificateCheck callers, boolean lacksSuite) {
     /** Returns the implementation in use, for the log. */
     String provider() {
       return ssl instanceof JdkSslContext ? "JDK" : OpenSsl.versionString();
@@ -95,10 +96,18 @@ final class Contexts {
         () -> {
           final PrivateKeyEntry entry = key.reader().read();
           final CertificateCheck callers = asks ? check(rules, appliesCaLimits, clock) : null;
-          final boolean usesJdk =
-              asks || settings.prefersJdk() || !suitsOpenSsl(entry.getCertificate().getPublicKey());
-          return new Accepting(
-              usesJdk ? ofJdk(entry, callers, settings) : ofOpenSsl(entry, settings), callers);
+          final PublicKey own = entry.getCertificate().getPublicKey();
+          if (!asks
+              && !settings.prefersJdk()
+              && suitsOpenSsl(own)
+              && hasOpenSslSuite(own, settings)) {
+            return new Accepting(ofOpenSsl(entry, settings), null, /* lacksSuite= */ false);
+          }
+          final SslContext jdk = ofJdk(entry, callers, settings);
+          final boolean lacksSuite =
+              settings.protocols().contains("TLSv1.2")
+                  && jdk.cipherSuites().stream().noneMatch(suite -> fits(suite, own));
+          return new Accepting(jdk, callers, lacksSuite);
         });
   }
 
@@ -164,6 +173,19 @@ final class Contexts {
             ? onCurve.getParams().getCurve().getField().getFieldSize() <= OPEN_SSL_CURVE_BITS_MAX
             : key.getAlgorithm().equals("RSA");
     return isKnown && OpenSsl.isAvailable();
+  }
+
+  /** Without a suite of TLS 1.2 for its key, BoringSSL refuses callers with TLS 1.3 too. */
+  private static boolean hasOpenSslSuite(PublicKey key, TlsSettings settings) {
+    return settings.cipherSuites().isEmpty()
+        || settings.cipherSuites().stream()
+            .filter(OpenSsl.availableJavaCipherSuites()::contains)
+            .anyMatch(suite -> fits(suite, key));
+  }
+
+  /** Only the suites of TLS 1.2 name a type of key. Those for ECDSA also serve Ed25519. */
+  private static boolean fits(String suite, PublicKey key) {
+    return suite.contains(key.getAlgorithm().startsWith("RSA") ? "_RSA_" : "_ECDSA_");
   }
 
   /** Creates the context of connections that the server opens. */

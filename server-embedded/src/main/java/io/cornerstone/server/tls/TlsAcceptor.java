@@ -81,6 +81,14 @@ public final class TlsAcceptor {
         context.get().provider(),
         settings.protocols(),
         settings.rules().requiresCertificate());
+    if (context.get().lacksSuite()) {
+      log.warn(
+          "TLS 1.2 cannot work on the {} port, since no usable cipher suite fits the type of its"
+              + " key; add an ECDHE_RSA suite for an RSA key, or else an ECDHE_ECDSA suite:"
+              + " cipher-suites={}",
+          kind,
+          settings.cipherSuites());
+    }
   }
 
   private static void warnOfExemption(String violation) {
