@@ -4,7 +4,6 @@ import io.cornerstone.cli.flags.BadUsageException;
 import io.cornerstone.cli.flags.Flag;
 import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.server.TlsConfig;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -46,14 +45,21 @@ final class AllowLists {
     if (hasAutoTls || !demandsCertificate) {
       return;
     }
-    for (Flag<Set<String>> list : List.of(side.allowedNames(), side.allowedHosts())) {
-      if (values.isGiven(list) && values.get(list).isEmpty()) {
-        throw new BadUsageException(
-            values.source(list)
-                + " has only empty entries: name the callers that it allows, or remove it to"
-                + " admit all callers of the CA");
-      }
+    refuseEmpty(values, side.allowedNames(), side.allowedHosts());
+    refuseEmpty(values, side.allowedHosts(), side.allowedNames());
+  }
+
+  private static void refuseEmpty(
+      FlagValues values, Flag<Set<String>> list, Flag<Set<String>> other) {
+    if (!values.isGiven(list) || !values.get(list).isEmpty()) {
+      return;
     }
+    final String remedy =
+        values.get(other).isEmpty()
+            ? "name the callers that it allows, or remove it%s to admit all callers of the CA"
+                .formatted(values.isGiven(other) ? " and " + values.source(other) : "")
+            : "remove it, since " + values.source(other) + " names the allowed callers";
+    throw new BadUsageException(values.source(list) + " has only empty entries: " + remedy);
   }
 
   private static String quoted(Set<String> words) {

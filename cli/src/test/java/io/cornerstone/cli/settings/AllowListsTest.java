@@ -125,6 +125,23 @@ class AllowListsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--peer-cert-allowed-cn= | or remove it to admit all callers of the CA",
+        "--peer-cert-allowed-cn= --peer-cert-allowed-hostname=a"
+            + " | remove it, since flag --peer-cert-allowed-hostname names the allowed callers",
+        "--peer-cert-allowed-cn=a --peer-cert-allowed-hostname="
+            + " | remove it, since flag --peer-cert-allowed-cn names the allowed callers",
+        "--peer-cert-allowed-cn= --peer-cert-allowed-hostname="
+            + " | remove it and flag --peer-cert-allowed-hostname to admit all callers of the CA",
+      })
+  void theRefusalSaysWhatRemovingTheListDoes(String lists, String remedy) {
+    assertThatThrownBy(() -> config(flags(KEYS + CAS + URLS + " " + lists)))
+        .hasMessageEndingWith(remedy);
+  }
+
   @Test
   void anEmptyVariableMeansNoList() {
     String line = KEYS + CAS + URLS;
