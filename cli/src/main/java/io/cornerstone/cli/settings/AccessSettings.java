@@ -1,6 +1,7 @@
 package io.cornerstone.cli.settings;
 
 import io.cornerstone.cli.flags.BadUsageException;
+import io.cornerstone.cli.flags.Flag;
 import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.GoDuration;
@@ -9,6 +10,7 @@ import io.cornerstone.server.JwtConfig;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,9 +51,20 @@ public final class AccessSettings {
     final String text = values.get(SecurityFlags.AUTH_TOKEN);
     final Set<String> unknown = options(text).keySet();
     unknown.removeAll(OPTIONS);
-    return type(text).equals("jwt") && !unknown.isEmpty()
-        ? List.of("unknown JWT options: " + String.join(", ", unknown))
-        : List.of();
+    final List<String> warnings = new ArrayList<>();
+    if (type(text).equals("jwt") && !unknown.isEmpty()) {
+      warnings.add("unknown JWT options: " + String.join(", ", unknown));
+    }
+    // Neither default is empty, and an empty variable or key of a file counts as not set.
+    for (Flag<Set<String>> list : List.of(SecurityFlags.HOST_WHITELIST, SecurityFlags.CORS)) {
+      if (values.get(list).isEmpty()) {
+        warnings.add(
+            values.source(list)
+                + " has only empty entries, so it allows all, unlike in etcd: name what it allows,"
+                + " or set it to *");
+      }
+    }
+    return warnings;
   }
 
   private static String type(String text) {

@@ -16,15 +16,15 @@ public final class SecurityFlags {
           "cors",
           FlagType.WORDS,
           "*",
-          "Allowed CORS origins, separated by commas; empty or * allows all.");
+          "Allowed CORS origins, separated by commas; * allows all. So does an empty list, with a warning.");
 
   public static final Flag<Set<String>> HOST_WHITELIST =
       IN_SECURITY.works(
           "host-whitelist",
           FlagType.WORDS,
           "*",
-          "Allowed host names in the Host header of HTTP requests, separated by commas; empty or *"
-              + " allows all.");
+          "Allowed host names in the Host header of HTTP requests, separated by commas; *"
+              + " allows all. So does an empty list, with a warning.");
 
   private static final FlagGroup IN_AUTH = new FlagGroup(TABLE, Flag.Group.AUTH);
 
