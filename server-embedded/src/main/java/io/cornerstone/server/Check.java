@@ -145,7 +145,7 @@ final class Check {
                 || (url.getRawPath() != null && !url.getRawPath().isEmpty()),
             "%s: %s must have the form unix:///path",
             setting,
-            url);
+            shown(url));
       } else {
         checkHttpUrl(setting, url);
         require(Endpoints.port(url) == 0 || seen.add(url), "%s contains %s twice", setting, url);
@@ -162,7 +162,7 @@ final class Check {
             && Endpoints.port(url) <= PORT_MAX,
         "%s: %s must have the form http://host:port or https://host:port%s",
         setting,
-        url,
+        shown(url),
         Endpoints.bracketHint(url.toString()));
     require(
         url.getRawPath().isEmpty()
@@ -171,7 +171,13 @@ final class Check {
             && url.getRawUserInfo() == null,
         "%s: %s must contain nothing but host and port",
         setting,
-        url);
+        shown(url));
+  }
+
+  /** Returns the URL for an error, with dots for a login. */
+  private static String shown(URI url) {
+    final String text = url.toString();
+    return text.contains("@") ? Endpoints.printable(text) : text;
   }
 
   /** Formats only on failure, since the first use of a format loads the locale data. */

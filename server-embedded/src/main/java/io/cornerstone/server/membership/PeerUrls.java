@@ -1,5 +1,6 @@
 package io.cornerstone.server.membership;
 
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.SocketFiles;
@@ -35,6 +36,12 @@ public record PeerUrls(List<String> own, SortedMap<Long, List<URI>> others) {
     return new PeerUrls(own, others);
   }
 
+  /** Returns the URLs of a member for a message. As in etcd, an added URL may have a login. */
+  static String withoutLogins(Member member) {
+    return String.join(
+        ",", member.getPeerURLsList().stream().map(Endpoints::withoutLogin).toList());
+  }
+
   /** Skips URLs without a host or port, since updates of a member are not validated. */
   private static List<URI> usable(Member member) {
     final List<URI> urls = new ArrayList<>();
@@ -46,7 +53,9 @@ public record PeerUrls(List<String> own, SortedMap<Long, List<URI>> others) {
         }
       } catch (URISyntaxException e) {
         log.warn(
-            "peer URL is not usable: member={} url={}", Long.toHexString(member.getID()), text);
+            "peer URL is not usable: member={} url={}",
+            Long.toHexString(member.getID()),
+            Endpoints.printable(text));
       }
     }
     return urls;

@@ -90,6 +90,6 @@ public final class ServedCheck {
   private static String addition(String name, Member member) {
     return ("\"cornerstone ctl member add %s --peer-urls=%s\" at another member, and start it"
             + " with an empty data directory and --initial-cluster-state=existing")
-        .formatted(name, String.join(",", member.getPeerURLsList()));
+        .formatted(name, PeerUrls.withoutLogins(member));
   }
 }

@@ -1,6 +1,7 @@
 package io.cornerstone.server.peer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.server.env.ServerLog;
 import io.grpc.Channel;
 import io.grpc.Metadata;
@@ -133,7 +134,10 @@ final class PeerTable {
       all.put(stranger, next);
       peers = all;
     }
-    log.info("unknown peer announced itself: peer={} urls={}", Long.toHexString(stranger), urls);
+    log.info(
+        "unknown peer announced itself: peer={} urls={}",
+        Long.toHexString(stranger),
+        urls.stream().map(url -> Endpoints.withoutLogin(url.toString())).toList());
     if (before != null) {
       before.link().close();
     }

@@ -2,6 +2,7 @@ package io.cornerstone.server.version;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.internal.environment.Completions;
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
@@ -153,7 +154,10 @@ public final class VersionGate {
   /** A member that was never started has no name. */
   private static NotCapableException refusal(int needed, Member member, String reason) {
     final String name =
-        member.getName().isEmpty() ? String.join(",", member.getPeerURLsList()) : member.getName();
+        member.getName().isEmpty()
+            ? String.join(
+                ",", member.getPeerURLsList().stream().map(Endpoints::withoutLogin).toList())
+            : member.getName();
     return new NotCapableException(
         needed, "member %s (%s) %s".formatted(name, Long.toHexString(member.getID()), reason));
   }

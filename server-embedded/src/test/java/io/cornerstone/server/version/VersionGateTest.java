@@ -30,6 +30,7 @@ class VersionGateTest {
   private final Map<Long, Integer> running = new HashMap<>(Map.of(2L, 2, 3L, 2, 4L, 2));
   private final Set<Long> marked = new HashSet<>();
   private final List<CommandKind> log = new ArrayList<>();
+  private boolean haveNames = true;
   private Runnable afterCheck = () -> {};
   private CompletableFuture<Outcome> applied =
       completedFuture(new Outcome(null, null, 1, List.of()));
@@ -56,6 +57,13 @@ class VersionGateTest {
     running.put(4L, 1);
     assertRefused("member m4 (4) has version 1");
     assertThat(marked).isEmpty();
+  }
+
+  @Test
+  void aMemberWithoutANameIsShownByItsUrlWithoutTheLogin() {
+    haveNames = false;
+    running.put(4L, 1);
+    assertRefused("member http://host:4 (4) has version 1");
   }
 
   @Test
@@ -139,7 +147,9 @@ class VersionGateTest {
     public CompletableFuture<List<Member>> members() {
       final List<Member> members = new ArrayList<>();
       for (int id = 1; id <= 4; id++) {
-        members.add(Member.newBuilder().setID(id).setName("m" + id).setIsLearner(id == 4).build());
+        final Member.Builder member = Member.newBuilder().setID(id).setIsLearner(id == 4);
+        member.setName(haveNames ? "m" + id : "").addPeerURLs("http://anna:hidden@host:" + id);
+        members.add(member.build());
       }
       return completedFuture(members);
     }
