@@ -1,5 +1,6 @@
 package io.cornerstone.server.http;
 
+import com.google.common.base.Splitter;
 import io.cornerstone.server.env.ServerLog;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
@@ -13,6 +14,7 @@ import io.grpc.netty.shaded.io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaders;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
@@ -26,9 +28,9 @@ import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import io.grpc.netty.shaded.io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * Handles one HTTP/1.1 connection. Processes requests one at a time, in order.
  *
  * <p>Backpressure: while a response is in progress or the client does not read, the connection
- * buffers at most the data of one socket read and then stops reading.
+ * buffers at most the data of one socket read, as {@link WaitingParts}, and then stops reading.
  *
  * <p>Timeouts: closes the connection if a request is not complete in time, or if the client accepts
  * no response data for as long.
@@ -46,12 +48,13 @@ public final class HttpConnection extends ChannelDuplexHandler {
   static final int CHECK_SECONDS = 30;
   static final int CHECKS_MAX = 4;
 
+  private static final Splitter CODINGS = Splitter.on(',').trimResults().omitEmptyStrings();
   private static final ServerLog log = ServerLog.of(HttpConnection.class);
 
   private final Routes routes;
   private final HttpRules rules;
   private final HttpLoad load;
-  private final Queue<HttpObject> waiting = new ArrayDeque<>();
+  private final WaitingParts waiting;
   private @Nullable Exchange exchange;
   private RequestBody body = RequestBody.IGNORED;
   private boolean isBodyComplete;
@@ -68,6 +71,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
     this.routes = routes;
     this.rules = rules;
     this.load = load;
+    this.waiting = new WaitingParts(load);
   }
 
   @Override
@@ -159,6 +163,10 @@ public final class HttpConnection extends ChannelDuplexHandler {
       refuse(begun, 503, refusal);
       return;
     }
+    if (!hasClearEnd(request)) {
+      refuse(begun, 400, "chunked must be the last transfer coding, and must occur only once");
+      return;
+    }
     if (!rules.isHostAllowed(request.headers())) {
       refuse(begun, 421, "host " + rules.host(request.headers()) + " is not in host-whitelist");
       return;
@@ -190,6 +198,19 @@ public final class HttpConnection extends ChannelDuplexHandler {
     }
   }
 
+  /**
+   * With another last transfer coding, a proxy and the server could disagree on where the next
+   * request begins (RFC 9112, 6.3). Netty checks that only from 4.2.18 on.
+   */
+  private static boolean hasClearEnd(HttpRequest request) {
+    List<String> fields = request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
+    if (fields.isEmpty()) {
+      return true;
+    }
+    List<String> codings = CODINGS.splitToList(String.join(",", fields).toLowerCase(Locale.ROOT));
+    return !codings.isEmpty() && codings.indexOf("chunked") == codings.size() - 1;
+  }
+
   private static long announcedBytes(HttpRequest request) {
     try {
       return HttpUtil.getContentLength(request, 0L);
@@ -200,6 +221,10 @@ public final class HttpConnection extends ChannelDuplexHandler {
 
   private void refuseBody(Exchange refused) {
     refuse(refused, 413, "the request body exceeds " + rules.bodyBytesMax() + " bytes");
+  }
+
+  private void refuseLoad(Exchange refused) {
+    refuse(refused, 503, "too many requests in progress: they exceed " + load.describeLimit());
   }
 
   private static DefaultFullHttpResponse empty(HttpResponseStatus status) {
@@ -218,7 +243,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
       return;
     }
     if (!load.reserve(bytes, reservedBytes)) {
-      refuse(current, 503, "too many requests in progress: they exceed " + load.describeLimit());
+      refuseLoad(current);
       return;
     }
     reservedBytes += bytes;
@@ -298,6 +323,9 @@ public final class HttpConnection extends ChannelDuplexHandler {
     } else if (cause instanceof TooLongHttpLineException) {
       exchange = current;
       refuse(current, 414, "the URI is too long");
+    } else if (cause instanceof WaitingParts.OverflowException) {
+      exchange = current;
+      refuseLoad(current);
     } else {
       exchange = current;
       refuse(current, 400, "malformed HTTP request");
@@ -346,7 +374,6 @@ public final class HttpConnection extends ChannelDuplexHandler {
     if (exchange != null) {
       exchange.closed();
     }
-    waiting.forEach(ReferenceCountUtil::release);
     waiting.clear();
     leave();
     context.fireChannelInactive();

@@ -156,6 +156,7 @@ public final class SharedPort {
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
       grpc.setCumulator(ExactCumulator.INSTANCE);
       RequestFrames.install(grpc);
+      HeaderTableLimit.install(grpc);
       ClosedStreams.install(grpc);
       return FrameLog.turnOff(grpc, start.apply(grpc));
     }

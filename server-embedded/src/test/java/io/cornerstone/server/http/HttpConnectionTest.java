@@ -18,6 +18,8 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Timeouts and limits of connections, with a manually advanced clock. */
 class HttpConnectionTest {
@@ -257,6 +259,62 @@ class HttpConnectionTest {
     load.release(load.bodyBytesMax() + 1);
     assertThat(received(channel)).isEmpty();
     assertThat(isCancelled).isFalse();
+  }
+
+  @Test
+  void answersAllPipelinedRequestsThatFit() {
+    send(channel, "GET /later HTTP/1.1\r\n\r\n" + "GET /now HTTP/1.1\r\n\r\n".repeat(1000));
+    Objects.requireNonNull(kept).respond(200, Exchange.TEXT, "first");
+    pass(0);
+    assertThat(received(channel).split("HTTP/1.1 200 OK", -1)).hasSize(1002);
+    assertThat(load.bodyBytes()).isZero();
+    assertThat(channel.isOpen()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', GET /now HTTP/1.1;;",
+    "POST /later HTTP/1.1;Transfer-Encoding: chunked;;, 1;a;",
+  })
+  void refusesTheFirstWaitingRequestThatDoesNotFit(String head, String repeated) {
+    long others = load.bodyBytesMax() - 10_000;
+    assertThat(load.reserve(others, 0)).isTrue();
+    send(channel, ("GET /later HTTP/1.1;;" + head + repeated.repeat(1000)).replace(";", "\r\n"));
+    assertThat(load.bodyBytes()).isBetween(others + 1, load.bodyBytesMax());
+    load.release(others);
+    Objects.requireNonNull(kept).respond(200, Exchange.TEXT, "first");
+    pass(0);
+    assertThat(received(channel))
+        .startsWith("HTTP/1.1 200 OK")
+        .containsOnlyOnce("HTTP/1.1 503 ")
+        .contains("too many requests in progress");
+    assertThat(channel.isOpen()).isFalse();
+  }
+
+  @Test
+  void aClosedConnectionReleasesItsWaitingRequests() {
+    send(channel, "GET /later HTTP/1.1\r\n\r\n".repeat(100));
+    assertThat(load.bodyBytes()).isPositive();
+    channel.pipeline().firstContext().close();
+    pass(0);
+    assertThat(load.bodyBytes()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "chunked | 200",
+        "gzip, Chunked | 200",
+        "gzip | 400",
+        "chunked, xchunked | 400",
+        "chunked, chunked | 400",
+        "chunked;Transfer-Encoding: gzip | 400",
+      })
+  void theLastTransferCodingMustBeChunked(String codings, int status) {
+    send(channel, ("GET /now HTTP/1.1;Transfer-Encoding: " + codings + ";;").replace(";", "\r\n"));
+    assertThat(received(channel)).startsWith("HTTP/1.1 " + status);
+    assertThat(channel.isOpen()).isEqualTo(status == 200);
   }
 
   private void pass(int seconds) {
