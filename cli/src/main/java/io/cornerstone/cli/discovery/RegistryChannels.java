@@ -43,13 +43,16 @@ final class RegistryChannels {
     try {
       return builder.build(); // Parses an endpoint whose scheme is not http or https.
     } catch (IllegalArgumentException e) {
-      throw malformed(endpoint, e);
+      throw malformed(endpoint, settings, e);
     }
   }
 
-  private static IOException malformed(String endpoint, IllegalArgumentException cause) {
+  private static IOException malformed(
+      String endpoint, RegistrySettings settings, IllegalArgumentException cause) {
+    final String shown = settings.shown(endpoint);
     return new IOException(
-        "discovery: malformed endpoint \"" + endpoint + "\"" + Endpoints.listHint(endpoint), cause);
+        "discovery: malformed endpoint \"" + shown + "\"" + Endpoints.listHint(endpoint),
+        shown.equals(endpoint) ? cause : null); // The cause repeats the endpoint.
   }
 
   private static NettyChannelBuilder builder(String endpoint, RegistrySettings settings)
@@ -77,7 +80,7 @@ final class RegistryChannels {
           new HostLookups(new DefaultThreadFactory("discovery-names", true), log::warn),
           deadline.lookup());
     } catch (IllegalArgumentException e) {
-      throw malformed(endpoint, e);
+      throw malformed(endpoint, settings, e);
     }
   }
 

@@ -46,7 +46,8 @@ final class RegistryClient implements AutoCloseable {
             KVGrpc.newBlockingStub(loggedIn(channels.get(i)))
                 .withDeadlineAfter(settings.requestTimeout().toMillis(), TimeUnit.MILLISECONDS));
       } catch (StatusRuntimeException e) {
-        last = new IOException(settings.endpoints().get(i) + ": " + e.getMessage(), e);
+        last =
+            new IOException(settings.shown(settings.endpoints().get(i)) + ": " + e.getMessage(), e);
       }
     }
     throw last;

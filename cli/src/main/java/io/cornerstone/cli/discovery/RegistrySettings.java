@@ -1,5 +1,6 @@
 package io.cornerstone.cli.discovery;
 
+import io.cornerstone.internal.input.Endpoints;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -63,9 +64,21 @@ public record RegistrySettings(
         "");
   }
 
+  /**
+   * Returns an endpoint for a message, with dots for a login. A comma in a password splits its
+   * endpoint, so a login in any of them counts.
+   */
+  String shown(String endpoint) {
+    return endpoints.stream().anyMatch(one -> one.contains("@"))
+        ? Endpoints.printable(endpoint)
+        : endpoint;
+  }
+
   /** Leaves out the password, since this text may be logged. */
   @Override
   public String toString() {
-    return "RegistrySettings[" + String.join(",", endpoints) + "]";
+    return "RegistrySettings["
+        + String.join(",", endpoints.stream().map(this::shown).toList())
+        + "]";
   }
 }
