@@ -143,8 +143,8 @@ public final class ConfigFile {
   /** The list {@code [""]} has the same text as {@code []}, but only the latter means no list. */
   private static boolean isAllowListWithEntry(Flag<?> flag, Node value) {
     return ConfigSections.isForSecurity(flag)
-        && value instanceof SequenceNode list
-        && !list.getValue().isEmpty();
+        && (ConfigText.isEmptyText(value)
+            || (value instanceof SequenceNode list && !list.getValue().isEmpty()));
   }
 
   /** Decides between a key of a section for security and the top-level key of the same flag. */

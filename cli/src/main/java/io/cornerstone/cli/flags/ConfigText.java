@@ -63,8 +63,16 @@ final class ConfigText {
               .orElseGet(() -> written(value, source, "a duration"));
       case SWITCH -> onOff(value).orElseGet(() -> written(value, source, "true or false"));
       case LIST -> list(value, source, ",");
-      case LINES -> list(value, source, "\n");
+      case LINES -> isEmptyText(value) ? "" : list(value, source, "\n");
     };
+  }
+
+  /**
+   * Older versions of etcd ignore the clients' {@code allowed-cn}, so files for members without TLS
+   * have it with an empty text. It counts as a list with one empty entry.
+   */
+  static boolean isEmptyText(Node value) {
+    return value instanceof ScalarNode scalar && scalar.getValue().isEmpty();
   }
 
   private static String text(Node value, String source) {

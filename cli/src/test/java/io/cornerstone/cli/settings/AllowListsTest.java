@@ -143,6 +143,15 @@ class AllowListsTest {
   }
 
   @Test
+  void anEmptyTextForTheNamesOfClientsIsAListOfOneEmptyEntry() {
+    String text = CLIENTS + "allowed-cn: \"\"";
+    assertThat(file(text).given()).isEqualTo(file(CLIENTS + "allowed-cn: ['']").given());
+    assertThat(config(file(text)).clientTls().allowedNames()).isEmpty();
+    assertThatThrownBy(() -> config(file(text + ";listen-client-urls: HTTPS")))
+        .hasMessageContaining("has only empty entries");
+  }
+
+  @Test
   void anEmptyVariableMeansNoList() {
     String line = KEYS + CAS + URLS;
     String variable = "ETCD_PEER_CERT_ALLOWED_CN";
