@@ -12,6 +12,7 @@ import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.spring.internal.Calls;
 import io.cornerstone.spring.internal.NoServerHint;
 import io.cornerstone.spring.internal.SetupException;
+import io.cornerstone.spring.internal.ShownEndpoints;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +131,7 @@ final class Imports {
             "The import "
                 + location.name()
                 + " cannot be read from "
-                + client.config().endpoints()
+                + ShownEndpoints.of(client.config().endpoints())
                 + ": "
                 + failure.getMessage(),
             hint.addTo(

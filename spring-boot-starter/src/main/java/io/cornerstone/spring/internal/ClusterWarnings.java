@@ -88,8 +88,8 @@ public final class ClusterWarnings implements SmartInitializingSingleton {
               + " and queues use {}, and not the configured {}. If that client is for another"
               + " cluster, declare it with @Bean(defaultCandidate = false), and inject it with"
               + " @Qualifier",
-          config.endpoints(),
-          meant);
+          ShownEndpoints.of(config.endpoints()),
+          ShownEndpoints.of(meant));
     }
   }
 

@@ -124,7 +124,7 @@ public record CornerstoneProperties(
     /** Leaves out the secret. */
     @Override
     public String toString() {
-      return "Embedded[join=" + join + "]";
+      return "Embedded[join=" + (join == null ? null : ShownEndpoints.of(join)) + "]";
     }
   }
 

@@ -1,5 +1,6 @@
 package io.cornerstone.spring.internal;
 
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.MaintenanceConfig;
@@ -83,10 +84,17 @@ final class EmbeddedStart {
       String name,
       BiFunction<ListenerConfig, List<URI>, ListenerConfig> setter,
       @Nullable String url) {
-    return url == null
-        ? listeners
-        : SetupException.set(
-            "embedded." + name, text -> setter.apply(listeners, List.of(URI.create(text))), url);
+    if (url == null) {
+      return listeners;
+    }
+    try {
+      return setter.apply(listeners, List.of(URI.create(url)));
+    } catch (IllegalArgumentException e) {
+      String reason = String.valueOf(e.getMessage()); // It quotes the URL, which may have a login.
+      throw SetupException.invalid(
+          "cornerstone.embedded." + name,
+          url.contains("@") ? reason.replace(url, Endpoints.printable(url)) : reason);
+    }
   }
 
   private static JoinConfig join(CornerstoneProperties.Embedded settings, List<String> addresses) {

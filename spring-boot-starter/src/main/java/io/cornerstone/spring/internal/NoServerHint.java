@@ -56,7 +56,7 @@ public final class NoServerHint implements Instrumentation {
     } else if (failure instanceof EtcdException own && applies(own) && !isLogged.getAndSet(true)) {
       LOG.warn(
           "no server has answered at {}; check cornerstone.endpoints. {}",
-          client.config().endpoints(),
+          ShownEndpoints.of(client.config().endpoints()),
           TEXT);
     }
   }

@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
+import io.cornerstone.spring.internal.ShownEndpoints;
 import io.cornerstone.spring.test.AutoConfigureTestCluster;
 import io.cornerstone.testkit.cluster.Capability;
 import io.cornerstone.testkit.cluster.TestCluster;
@@ -167,7 +168,7 @@ final class ContextCluster extends MapPropertySource {
           LOG.warn(
               "the bean {} does not use the cluster of the test, but {}; give your own Client the endpoints of the bean CornerstoneConnectionDetails, and the prefix cornerstone.key-prefix",
               name,
-              used);
+              ShownEndpoints.of(used));
         }
       }
       return bean;
