@@ -2,6 +2,7 @@ package example.contexts
 
 import example.shop.Guarded
 import example.shop.loseHold
+import io.cornerstone.client.codec.Codec
 import io.cornerstone.kotlin.withLockIfFree
 import io.cornerstone.recipes.Coordinator
 import io.cornerstone.spring.CurrentHold
@@ -40,6 +41,7 @@ import java.io.File
 import java.net.URLClassLoader
 import java.time.Duration
 import java.util.concurrent.CopyOnWriteArrayList
+import java.util.concurrent.LinkedBlockingQueue
 
 @EnableAutoConfiguration
 class Application
@@ -58,6 +60,14 @@ class InTransaction {
 class Listener {
   @QueueListener("items")
   suspend fun handle(item: String) = println(item)
+}
+
+@Component
+class Inbox {
+  val received = LinkedBlockingQueue<String>()
+
+  @QueueListener("inbox")
+  suspend fun handle(item: String) = received.put(item)
 }
 
 @Component
@@ -180,6 +190,22 @@ class ContextsTest {
         runBlocking { guarded.under("a") { withContext(Dispatchers.IO) { CurrentHold.get().fencingToken() } } }
       assertThat(token).isZero()
     }
+  }
+
+  @Test
+  fun withoutBackgroundWorkLockedMethodsRunAndListenersDoNot() {
+    val off = cluster + "cornerstone.background.enabled=false"
+    start(off, Guarded::class.java, Inbox::class.java).use { web ->
+      val items = web.getBean(Coordinator::class.java).queue("inbox", Codec.UTF8)
+      runBlocking { web.getBean(Guarded::class.java).under("a") { items.put("\"hello\"") } }
+      assertThat(items.counts().waiting()).isOne()
+
+      start(cluster, Inbox::class.java).use { worker ->
+        assertThat(worker.getBean(Inbox::class.java).received.take()).isEqualTo("hello")
+      }
+      assertThat(web.getBean(Inbox::class.java).received).isEmpty()
+    }
+    assertThatThrownBy { start(off, Leading::class.java) }.hasMessageContaining("must not be suspend")
   }
 
   @ParameterizedTest

@@ -26,6 +26,9 @@ import java.util.Optional;
  * method returns, as with {@link UnderLock}. {@link CurrentHold} has the leadership, and the bean
  * {@link LeaderStatus} tells whether this instance leads. Only calls through the bean's proxy
  * count.
+ *
+ * <p>With {@code cornerstone.background.enabled=false}, the instance never campaigns, and skips all
+ * calls.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

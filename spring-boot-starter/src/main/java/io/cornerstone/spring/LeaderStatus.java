@@ -8,7 +8,9 @@ public interface LeaderStatus {
   /**
    * Whether a method with {@code @LeaderOnly} and this name would run now. Like a call of it, this
    * waits for the first result of the election. The answer can be outdated at once, so use it for
-   * display, and the annotation for work. Always true with {@code cornerstone.enabled=false}.
+   * display, and the annotation for work. Always false with {@code
+   * cornerstone.background.enabled=false}, and otherwise always true with {@code
+   * cornerstone.enabled=false}.
    *
    * @throws IllegalArgumentException if no method names the election
    */

@@ -18,7 +18,8 @@ public interface QueueListeners {
 
   /**
    * Ends a pause. Does nothing if there is none. A call that has outlasted the pause counts toward
-   * the concurrency of its listener until it ends.
+   * the concurrency of its listener until it ends. With {@code
+   * cornerstone.background.enabled=false}, no listener starts.
    */
   void resume(String queue);
 

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -47,6 +48,7 @@ import org.springframework.context.annotation.Configuration;
     disabledReason = "tools/spring/test runs it, with these libraries on the class path")
 class RealNeighboursIT {
   private static final String REGISTRIES = "eureka|consul|netflix";
+  private static final String AHEAD_OF_TIME = "-Dspring.aot.enabled=true";
 
   @TempDir Path folder;
 
@@ -121,6 +123,31 @@ class RealNeighboursIT {
   @ValueSource(booleans = {true, false})
   void processesAheadOfTimeWithoutTheCluster(
       boolean knowsEndpoints, TestNamespace keys, Client client) throws Exception {
+    String path =
+        knowsEndpoints // Nothing listens there.
+            ? processAheadOfTime("--cornerstone.endpoints=127.0.0.1:" + Ports.free())
+            : processAheadOfTime();
+    assertThat(handleACat(path, AHEAD_OF_TIME, keys, client)).startsWith("hello");
+  }
+
+  @Test
+  void theStartAndNotTheBuildDecidesOnBackgroundWork(TestNamespace keys, Client client)
+      throws Exception {
+    String off = "--cornerstone.background.enabled=false";
+    String path = processAheadOfTime(off);
+    assertThat(handleACat(path, AHEAD_OF_TIME, keys, client)).startsWith("hello");
+
+    Process process = start(path, AHEAD_OF_TIME, keys, off);
+    try {
+      assertThat(process.waitFor(3, TimeUnit.MINUTES)).as("it ends without its listener").isTrue();
+      assertThat(process.exitValue()).as(this::log).isZero();
+    } finally {
+      process.destroyForcibly().waitFor();
+    }
+  }
+
+  /** Returns the class path of the processed application. */
+  private String processAheadOfTime(String... arguments) throws Exception {
     String path = classPathWithout(REGISTRIES + "|devtools");
     List<String> build =
         new ArrayList<>(
@@ -132,14 +159,10 @@ class RealNeighboursIT {
     Stream.of("sources", "resources", "classes")
         .forEach(name -> build.add(folder.resolve(name).toString()));
     build.addAll(List.of("demo", "demo"));
-    if (knowsEndpoints) {
-      build.add("--cornerstone.endpoints=127.0.0.1:" + Ports.free()); // Nothing listens there.
-    }
+    build.addAll(List.of(arguments));
     assertThat(java(build).waitFor()).as(this::log).isZero();
     compile(path);
-
-    path = folder.resolve("classes") + File.pathSeparator + path;
-    assertThat(handleACat(path, "-Dspring.aot.enabled=true", keys, client)).startsWith("hello");
+    return folder.resolve("classes") + File.pathSeparator + path;
   }
 
   private void compile(String path) throws IOException {
@@ -160,15 +183,7 @@ class RealNeighboursIT {
   private String handleACat(String path, String option, TestNamespace keys, Client client)
       throws Exception {
     client.kv().put("config/zoo/greeting", "hello").join();
-    Process process =
-        java(
-            List.of(
-                option,
-                "-cp",
-                path,
-                ProcessApplication.class.getName(),
-                "--cornerstone.endpoints=" + String.join(",", keys.endpoints()),
-                "--cornerstone.key-prefix=" + keys.prefix()));
+    Process process = start(path, option, keys);
     try (Coordinator producer = Coordinator.of(client)) {
       awaitWhileAlive(process, () -> log().contains("Started ProcessApplication"));
       CoordinatedQueue<String> animals = producer.queue("animals", Codec.UTF8);
@@ -185,6 +200,21 @@ class RealNeighboursIT {
     } finally {
       process.destroyForcibly().waitFor();
     }
+  }
+
+  private Process start(String path, String option, TestNamespace keys, String... more)
+      throws IOException {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                option,
+                "-cp",
+                path,
+                ProcessApplication.class.getName(),
+                "--cornerstone.endpoints=" + String.join(",", keys.endpoints()),
+                "--cornerstone.key-prefix=" + keys.prefix()));
+    arguments.addAll(List.of(more));
+    return java(arguments);
   }
 
   private void awaitWhileAlive(Process process, Callable<Boolean> condition) {

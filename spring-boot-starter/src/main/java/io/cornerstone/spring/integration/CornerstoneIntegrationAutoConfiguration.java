@@ -3,6 +3,7 @@ package io.cornerstone.spring.integration;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.CornerstoneAutoConfiguration;
 import io.cornerstone.spring.internal.ClusterMetadataStore;
+import io.cornerstone.spring.internal.CornerstoneProperties;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,7 +69,10 @@ public final class CornerstoneIntegrationAutoConfiguration {
     return new ClusterMetadataStore(coordinator.client(), properties.metadata().prefix());
   }
 
-  /** Beside another initiator, a role would be granted by two elections. */
+  /**
+   * Beside another initiator, a role would be granted by two elections. Without background work the
+   * bean has no candidates. That is no condition, since AOT processing fixes those in the build.
+   */
   @Bean
   @Conditional(OtherImplementations.AllowLeader.class)
   @ConditionalOnMissingBean(
@@ -93,7 +97,9 @@ public final class CornerstoneIntegrationAutoConfiguration {
         context,
         coordinator::getObject,
         prefix == null ? "leaders/" + application + "/" : prefix,
-        candidates(beans.orderedStream().toList(), properties.leader().roles()),
+        CornerstoneProperties.of(context).background().enabled()
+            ? candidates(beans.orderedStream().toList(), properties.leader().roles())
+            : List.of(),
         publisher.getIfUnique(() -> new DefaultLeaderEventPublisher(context)));
   }
 

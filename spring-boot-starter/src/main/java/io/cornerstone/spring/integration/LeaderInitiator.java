@@ -56,7 +56,9 @@ final class LeaderInitiator implements SmartLifecycle {
   @Override
   public void start() {
     isRunning = true;
-    ready.start();
+    if (!roles.isEmpty()) {
+      ready.start();
+    }
   }
 
   private void campaign() {

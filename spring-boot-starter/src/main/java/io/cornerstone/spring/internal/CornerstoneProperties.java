@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.context.ApplicationContext;
 
 /**
  * The settings of the client and the coordinator.
@@ -39,6 +40,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     that the annotated method joins.
  * @param afterCommitBuffer Number of items of committed transactions that can wait in memory while
  *     the cluster is unavailable. With zero, putAfterCommit throws in an outage.
+ * @param background The work that the starter begins by itself.
  * @param ssl Encryption.
  * @param embedded A member inside the application.
  */
@@ -65,13 +67,24 @@ public record CornerstoneProperties(
     @DefaultValue("10s") Duration readyTimeout,
     @DefaultValue("true") boolean holdUntilCommit,
     @DefaultValue("0") int afterCommitBuffer,
+    @DefaultValue Background background,
     @DefaultValue Ssl ssl,
     @DefaultValue Embedded embedded) {
 
   /**
+   * The work that the starter begins by itself.
+   *
+   * @param enabled Whether this instance runs jobs, listeners and partitions, and campaigns for
+   *     LeaderOnly methods and the roles of Spring Integration. With false, it can still take locks
+   *     and submit work.
+   */
+  public record Background(@DefaultValue("true") boolean enabled) {}
+
+  /**
    * Encryption.
    *
-   * @param bundle Name of the SSL bundle with the trusted certificates and the client's key.
+   * @param bundle Name of the SSL bundle with the trusted certificates and the client's key. It
+   *     does not apply to an embedded member.
    * @param serverName Name that the servers' certificates must have. By default the host of each
    *     endpoint.
    */
@@ -131,6 +144,13 @@ public record CornerstoneProperties(
   /** Reads the settings without an application context. */
   public static CornerstoneProperties bind(Binder binder) {
     return binder.bindOrCreate("cornerstone", CornerstoneProperties.class);
+  }
+
+  /** Returns the bean, or reads the settings if the context lacks the starter's core. */
+  public static CornerstoneProperties of(ApplicationContext context) {
+    return context
+        .getBeanProvider(CornerstoneProperties.class)
+        .getIfAvailable(() -> bind(Binder.get(context.getEnvironment())));
   }
 
   /** Leaves out the settings, some of which are secret. */

@@ -11,7 +11,6 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -123,11 +122,7 @@ public final class ReadyStart {
   }
 
   private synchronized void startTimer() {
-    Duration timeout =
-        context
-            .getBeanProvider(CornerstoneProperties.class)
-            .getIfAvailable(() -> CornerstoneProperties.bind(Binder.get(context.getEnvironment())))
-            .readyTimeout();
+    Duration timeout = CornerstoneProperties.of(context).readyTimeout();
     timer =
         Calls.after(
             timeout,

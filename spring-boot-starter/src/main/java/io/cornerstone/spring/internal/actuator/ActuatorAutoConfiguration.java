@@ -62,10 +62,13 @@ final class ActuatorAutoConfiguration {
     @Bean
     @ConditionalOnAvailableEndpoint
     HoldsEndpoint cornerstoneEndpoint(
-        ObjectProvider<DeclaredWork> work, ObjectProvider<Coordinator> coordinator) {
+        ObjectProvider<DeclaredWork> work,
+        ObjectProvider<Coordinator> coordinator,
+        CornerstoneProperties properties) {
       return new HoldsEndpoint(
           Clock.systemUTC(),
           kind -> work.stream().flatMap(all -> all.describe(kind).stream()).toList(),
+          properties.background().enabled(),
           new JobStates(Connections.lazily(coordinator)));
     }
 

@@ -48,6 +48,7 @@ public final class HoldsEndpoint implements Instrumentation {
 
   private final InstantSource clock;
   private final DeclaredWork work;
+  private final boolean runsBackgroundWork;
   private final UnaryOperator<List<Map<String, Object>>> addStates;
 
   private record Recipe(String kind, String name) {}
@@ -55,14 +56,20 @@ public final class HoldsEndpoint implements Instrumentation {
   /** The holds on one recipe, and the time of the oldest. */
   public record Held(String kind, String name, int count, Instant since) {}
 
-  /** The answer of the endpoint. */
+  /**
+   * The answer of the endpoint.
+   *
+   * @param backgroundEnabled false if the annotated methods in the lists do not run on this
+   *     instance
+   */
   public record Holdings(
       List<Held> holds,
       List<Held> leads,
       List<Map<String, Object>> jobs,
       List<Map<String, Object>> listeners,
       List<Map<String, Object>> timers,
-      List<Map<String, Object>> partitions)
+      List<Map<String, Object>> partitions,
+      boolean backgroundEnabled)
       implements OperationResponseBody {}
 
   final class Observer implements RecipeObserver {
@@ -97,10 +104,14 @@ public final class HoldsEndpoint implements Instrumentation {
   }
 
   HoldsEndpoint(
-      InstantSource clock, DeclaredWork work, UnaryOperator<List<Map<String, Object>>> addStates) {
+      InstantSource clock,
+      DeclaredWork work,
+      boolean runsBackgroundWork,
+      UnaryOperator<List<Map<String, Object>>> addStates) {
     this.addStates = addStates;
     this.clock = clock;
     this.work = work;
+    this.runsBackgroundWork = runsBackgroundWork;
   }
 
   /** Does nothing for a client that it already observes. */
@@ -130,7 +141,8 @@ public final class HoldsEndpoint implements Instrumentation {
         addStates.apply(jobs()),
         work.describe(QueueListener.class),
         work.describe(TimerListener.class),
-        work.describe(Partitioned.class));
+        work.describe(Partitioned.class),
+        runsBackgroundWork);
   }
 
   private List<Map<String, Object>> jobs() {

@@ -9,6 +9,7 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.spring.QueueListeners;
 import io.cornerstone.spring.internal.Connections;
+import io.cornerstone.spring.internal.CornerstoneProperties;
 import io.cornerstone.spring.internal.DeclaredWork;
 import io.cornerstone.spring.internal.Phases;
 import io.cornerstone.spring.internal.ReadyStart;
@@ -30,7 +31,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
-/** Runs the campaigns and the workers of annotated methods, once the application is ready. */
+/**
+ * Runs the campaigns and the workers of annotated methods, once the application is ready. If
+ * background work is off, it still checks and binds all methods, so that a wrong annotation fails
+ * the start of every instance.
+ */
 final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle, DeclaredWork {
   private static final Logger LOG = LoggerFactory.getLogger(AnnotatedWork.class);
   private static final String REFRESH_SCOPE =
@@ -42,6 +47,7 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle,
   private final Workers workers;
   private final ReadyStart ready;
   private final Duration grace;
+  private final boolean runsBackgroundWork;
 
   /** Null until all singletons exist, since their classes may be unknown before that. */
   private volatile @Nullable AnnotatedBeans found;
@@ -51,13 +57,20 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle,
   /** Null while the context is stopped. */
   private volatile @Nullable CompletableFuture<Void> stopped;
 
-  AnnotatedWork(ConfigurableApplicationContext context, GuardAdvisor advisor, Duration grace) {
+  AnnotatedWork(
+      ConfigurableApplicationContext context,
+      GuardAdvisor advisor,
+      CornerstoneProperties properties) {
     this.context = context;
     this.advisor = advisor;
     this.elections = advisor.elections();
     this.workers = new Workers(queue -> annotated().listensTo(queue));
-    this.ready = ReadyStart.withTimeout(context, "listeners, jobs and campaigns", this::begin);
-    this.grace = grace;
+    this.runsBackgroundWork = properties.background().enabled();
+    this.ready =
+        runsBackgroundWork
+            ? ReadyStart.withTimeout(context, "listeners, jobs and campaigns", this::begin)
+            : ReadyStart.withTimeout(context, "the connections to the cluster", this::connect);
+    this.grace = properties.closeTimeout().dividedBy(2);
   }
 
   private AnnotatedBeans annotated() {
@@ -99,6 +112,10 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle,
   @Override
   public void afterSingletonsInstantiated() {
     found = annotated();
+    if (!runsBackgroundWork) {
+      LOG.info(
+          "background work is off (cornerstone.background.enabled=false): this instance runs no jobs, listeners or partitions, and does not campaign for @LeaderOnly or Spring Integration");
+    }
     Connections.closeAfter(context.getBeanFactory(), annotated().names());
     if (ClassUtils.isPresent(REFRESH_SCOPE, getClass().getClassLoader())) {
       RefreshedWork.follow(context, annotated());

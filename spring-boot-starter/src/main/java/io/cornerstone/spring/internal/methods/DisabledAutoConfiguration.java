@@ -1,28 +1,37 @@
 package io.cornerstone.spring.internal.methods;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.StandIn;
 import io.cornerstone.spring.JsonCodecs;
+import io.cornerstone.spring.LeaderOnly;
 import io.cornerstone.spring.LeaderStatus;
 import io.cornerstone.spring.QueueListeners;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.Environment;
 
 /**
  * With {@code cornerstone.enabled=false}, annotated methods run without a lock or a leader, and
- * listeners get no items. What such methods use still exists, and needs no cluster.
+ * listeners get no items. What such methods use still exists, and needs no cluster. If background
+ * work is off too, the instance does not count as the leader.
  */
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "cornerstone.enabled", havingValue = false)
@@ -42,12 +51,15 @@ final class DisabledAutoConfiguration {
   static final class StandInAdvisor extends StaticMethodMatcherPointcutAdvisor {
     private static final long serialVersionUID = 1;
 
-    StandInAdvisor() {
+    StandInAdvisor(boolean isLeader) {
       setClassFilter(Methods::isSearched);
       setOrder(GuardAdvisor.ORDER);
       setAdvice(
           (MethodInterceptor)
               invocation -> {
+                if (!isLeader && isLeaderOnly(invocation)) {
+                  return Methods.skipped(invocation.getMethod());
+                }
                 HeldCall call = HeldCall.standIn();
                 if (SuspendMethods.isSuspend(invocation.getMethod())) {
                   return SuspendMethods.proceed(
@@ -62,6 +74,12 @@ final class DisabledAutoConfiguration {
               });
     }
 
+    private static boolean isLeaderOnly(MethodInvocation invocation) {
+      Class<?> target = AopUtils.getTargetClass(requireNonNull(invocation.getThis()));
+      return AnnotatedElementUtils.hasAnnotation(
+          AopUtils.getMostSpecificMethod(invocation.getMethod(), target), LeaderOnly.class);
+    }
+
     @Override
     public boolean matches(Method method, Class<?> targetClass) {
       return GuardAdvisor.isGuarded(method, targetClass);
@@ -73,15 +91,23 @@ final class DisabledAutoConfiguration {
     return CoordinatedHold.of(NO_CLUSTER, StandIn.create().withFencingToken(0).hold());
   }
 
-  @Bean
-  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static StandInAdvisor cornerstoneStandInAdvisor() {
-    return new StandInAdvisor();
+  /** Binds this one property, since the others may be invalid while the starter is off. */
+  private static boolean runsBackgroundWork(Environment environment) {
+    return Binder.get(environment)
+        .bind("cornerstone.background.enabled", Boolean.class)
+        .orElse(true);
   }
 
   @Bean
-  LeaderStatus cornerstoneLeaderStatus() {
-    return election -> true;
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static StandInAdvisor cornerstoneStandInAdvisor(Environment environment) {
+    return new StandInAdvisor(runsBackgroundWork(environment));
+  }
+
+  @Bean
+  LeaderStatus cornerstoneLeaderStatus(Environment environment) {
+    boolean isLeader = runsBackgroundWork(environment);
+    return election -> isLeader;
   }
 
   @Bean

@@ -9,14 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * The elections of the methods with {@code @LeaderOnly}. A campaign begins when the application is
- * ready, or at the first call if that comes earlier.
+ * ready, or at the first call if that comes earlier. None begins while background work is off.
  */
 final class Elections {
   private final Supplier<Coordinator> coordinator;
+  private final BooleanSupplier runsBackgroundWork;
   private final Set<String> names = new ConcurrentSkipListSet<>();
 
   /** An ended campaign stays until the next start, for calls from within its running ones. */
@@ -25,15 +27,19 @@ final class Elections {
   @GuardedBy("this")
   private boolean isStopped;
 
-  Elections(Supplier<Coordinator> coordinator) {
+  Elections(Supplier<Coordinator> coordinator, BooleanSupplier runsBackgroundWork) {
     this.coordinator = coordinator;
+    this.runsBackgroundWork = runsBackgroundWork;
   }
 
   void add(String election) {
     names.add(election);
   }
 
-  /** Waits for the first result of the election. Empty if the context stopped before it began. */
+  /**
+   * Waits for the first result of the election. Empty if background work is off, or if the context
+   * stopped before the campaign began.
+   */
   Optional<LeaderGate> gate(String election) {
     return campaign(election).map(Campaign::gate);
   }
@@ -54,7 +60,7 @@ final class Elections {
   @CanIgnoreReturnValue
   private Optional<Campaign> campaign(String election) {
     Campaign known = campaigns.get(election);
-    if (known != null || isStopped()) {
+    if (known != null || isStopped() || !runsBackgroundWork.getAsBoolean()) {
       return Optional.ofNullable(known);
     }
     Coordinator connected = coordinator.get(); // It can wait for the bean factory.

@@ -68,7 +68,9 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
     this.beans = beans;
     this.environment = environment;
     this.coordinator = Connections.lazily(beans.getBeanProvider(Coordinator.class));
-    this.elections = new Elections(coordinator);
+    Supplier<CornerstoneProperties> properties =
+        Connections.lazily(beans.getBeanProvider(CornerstoneProperties.class));
+    this.elections = new Elections(coordinator, () -> properties.get().background().enabled());
     this.asyncLocks = new AsyncLocks(beans.getBeanClassLoader());
     setClassFilter(Methods::isSearched);
   }

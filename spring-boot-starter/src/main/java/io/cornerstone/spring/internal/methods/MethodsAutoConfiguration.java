@@ -64,7 +64,7 @@ final class MethodsAutoConfiguration {
       ConfigurableApplicationContext context,
       GuardAdvisor advisor,
       CornerstoneProperties properties) {
-    return new AnnotatedWork(context, advisor, properties.closeTimeout().dividedBy(2));
+    return new AnnotatedWork(context, advisor, properties);
   }
 
   @Bean

@@ -20,6 +20,7 @@ class HoldsEndpointTest {
         new HoldsEndpoint(
             () -> now,
             kind -> kind == ScheduledJob.class ? List.of(annotated) : List.of(),
+            true,
             jobs -> jobs);
     RecipeObserver events = endpoint.new Observer();
 
