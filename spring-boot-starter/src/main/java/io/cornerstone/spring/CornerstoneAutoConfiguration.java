@@ -87,6 +87,7 @@ public final class CornerstoneAutoConfiguration {
   SmartInitializingSingleton cornerstoneSettingsCheck(
       CornerstoneProperties properties, ApplicationContext context) {
     return () -> {
+      PropertyNames.warnOfNamesBelowSettings(context); // It may explain a failure below.
       if (properties.readyTimeout().isNegative()) {
         throw SetupException.invalid("cornerstone.ready-timeout", "it must not be negative");
       }

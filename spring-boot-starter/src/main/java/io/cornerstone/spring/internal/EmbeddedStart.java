@@ -12,9 +12,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Starts the member that the properties describe. Needs the server's jar. */
 final class EmbeddedStart {
+  private static final Logger LOG = LoggerFactory.getLogger(EmbeddedStart.class);
+
   private EmbeddedStart() {}
 
   static EmbeddedMember start(CornerstoneProperties.Embedded settings) {
@@ -56,6 +60,10 @@ final class EmbeddedStart {
     }
     if (settings.restoreSnapshot()) {
       throw needsJoin("restore-snapshot");
+    }
+    if (!Objects.toString(settings.acceptedSecret(), "").isBlank()) {
+      LOG.warn(
+          "cornerstone.embedded.accepted-secret has no effect without cornerstone.embedded.join: the member is alone, and its connections are not encrypted; set join and secret, or remove accepted-secret");
     }
   }
 

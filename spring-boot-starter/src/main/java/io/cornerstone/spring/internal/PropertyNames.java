@@ -3,6 +3,7 @@ package io.cornerstone.spring.internal;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -57,11 +58,17 @@ public final class PropertyNames {
           "await-cluster",
           "ssl");
 
+  /** Why Boot binds a name to no setting. */
+  private sealed interface Mismatch {}
+
   /**
    * @param head the name up to its first unknown element
    * @param known what can stand in place of that element; groups end with {@code .*}
    */
-  private record Unknown(ConfigurationPropertyName head, List<String> known) {}
+  private record Unknown(ConfigurationPropertyName head, List<String> known) implements Mismatch {}
+
+  /** The name continues that of a setting with a single value. */
+  private record BelowSetting(ConfigurationPropertyName setting) implements Mismatch {}
 
   private PropertyNames() {}
 
@@ -71,8 +78,7 @@ public final class PropertyNames {
    */
   public static void check(Environment environment) {
     for (ConfigurationPropertyName name : names(environment)) {
-      Unknown unknown = findUnknown(name, ROOT, CornerstoneProperties.class);
-      if (unknown != null && adapterOf(name).isEmpty()) {
+      if (adapterOf(name).isEmpty() && findMismatch(name) instanceof Unknown unknown) {
         throw new SetupException(
             "The property " + unknown.head() + " is unknown.",
             "Remove it, or use one of these: " + String.join(", ", unknown.known()) + ".");
@@ -92,9 +98,10 @@ public final class PropertyNames {
     BoundConfigurationProperties bound = BoundConfigurationProperties.get(context);
     Set<ConfigurationPropertyName> reported = new HashSet<>();
     for (ConfigurationPropertyName name : names(context.getEnvironment())) {
-      Unknown unknown = findUnknown(name);
       boolean isBound = bound != null && bound.get(name) != null;
-      if (unknown != null && !isBound && reported.add(unknown.head())) {
+      if (findMismatch(name) instanceof Unknown unknown
+          && !isBound
+          && reported.add(unknown.head())) {
         ConfigurationPropertyName head = unknown.head();
         Spelling.nearest(head.getLastElement(Form.UNIFORM), unknown.known())
             .map(nearest -> head.getParent() + "." + nearest)
@@ -105,6 +112,29 @@ public final class PropertyNames {
                         "the starter ignores the unknown property {}; did you mean {}?",
                         head,
                         meant));
+      }
+    }
+  }
+
+  /**
+   * Warns of names below a setting that is no list, map or group, such as {@code
+   * cornerstone.embedded.secret.file}. Boot ignores them, so a protection can be off. Leaves out
+   * names that the application has bound, and those of an embedded member or a client that the
+   * starter does not create.
+   */
+  public static void warnOfNamesBelowSettings(ApplicationContext context) {
+    BoundConfigurationProperties bound = BoundConfigurationProperties.get(context);
+    boolean hasMember = CornerstoneProperties.of(context).embedded().enabled();
+    boolean hasOurClient = context.containsBeanDefinition("cornerstoneClient");
+    for (ConfigurationPropertyName name : new LinkedHashSet<>(names(context.getEnvironment()))) {
+      if (findMismatch(name) instanceof BelowSetting below
+          && (bound == null || bound.get(name) == null)
+          && (hasMember || !ROOT.append("embedded").isAncestorOf(name))
+          && (hasOurClient || !isOfOurClient(below.setting().toString()))) {
+        LOG.warn(
+            "the starter ignores the property {}, because {} takes a single value and has no properties below it",
+            name,
+            below.setting());
       }
     }
   }
@@ -137,27 +167,32 @@ public final class PropertyNames {
         .findFirst();
   }
 
-  private static @Nullable Unknown findUnknown(ConfigurationPropertyName name) {
+  private static @Nullable Mismatch findMismatch(ConfigurationPropertyName name) {
     String adapter = adapterOf(name).orElse(null);
     if (adapter == null) {
-      return findUnknown(name, ROOT, CornerstoneProperties.class);
+      return findMismatch(name, ROOT, CornerstoneProperties.class);
     }
     try {
-      return findUnknown(name, ROOT.append(adapter), Class.forName(ADAPTERS.get(adapter)));
+      return findMismatch(name, ROOT.append(adapter), Class.forName(ADAPTERS.get(adapter)));
     } catch (ClassNotFoundException e) {
       return null; // A shrunk application may lack the classes of an adapter that is off.
     }
   }
 
-  private static @Nullable Unknown findUnknown(
+  private static @Nullable Mismatch findMismatch(
       ConfigurationPropertyName name, ConfigurationPropertyName group, Class<?> settings) {
     ConfigurationPropertyName head = name.chop(group.getNumberOfElements() + 1);
     List<String> known = new ArrayList<>();
     for (RecordComponent component : settings.getRecordComponents()) {
       String word = component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
       boolean isGroup = component.getType().isRecord();
-      if (group.append(word).equals(head) && !(isGroup && head.equals(name))) {
-        return isGroup ? findUnknown(name, head, component.getType()) : null;
+      ConfigurationPropertyName setting = group.append(word);
+      if (setting.equals(head) && !(isGroup && head.equals(name))) {
+        if (isGroup) {
+          return findMismatch(name, head, component.getType());
+        }
+        boolean hasElements = component.getType() == List.class || component.getType() == Map.class;
+        return hasElements || head.equals(name) ? null : new BelowSetting(setting);
       }
       known.add(isGroup ? word + ".*" : word);
     }
