@@ -209,6 +209,9 @@ public final class ClusterExtension
   public void afterEach(ExtensionContext context) {
     Scope scope = scope(context);
     TestCluster started = started(context, scope, TestCluster.class);
+    if (started != null) {
+      loginWarning(scope).testEnded(context.getRequiredTestMethod().getName());
+    }
     Optional<ClientHistory> history = TestHistory.toCheck(context);
     if (started != null && history.isPresent()) {
       started.restartAll(); // Its watchers must receive the last changes.
@@ -224,17 +227,31 @@ public final class ClusterExtension
   }
 
   /**
-   * Restarts the members that the previous test has stopped. Starts a cluster with a fixed port,
-   * which tests use without a parameter.
+   * Restarts the members that the previous test has stopped, and warns if it has left logins on.
+   * Starts a cluster with a fixed port, which tests use without a parameter.
    */
   private void restartMembers(ExtensionContext context) {
     Scope scope = scope(context);
     TestCluster started = started(context, scope, TestCluster.class);
     if (started != null) {
       started.restartAll();
+      loginWarning(scope).check(started);
     } else if (scope.setup().config().clientPort().isPresent()) {
       var unused = ofOwnCluster(TestCluster.class, context, scope);
     }
+  }
+
+  /** The replacement of the deprecated method requires JUnit 6. */
+  @SuppressWarnings("deprecation")
+  private static LoginWarning loginWarning(Scope scope) {
+    return requireNonNull(
+        scope
+            .context()
+            .getStore(NAMESPACE)
+            .getOrComputeIfAbsent(
+                scope.key(LoginWarning.class),
+                unused -> new LoginWarning(scope.setup().config()),
+                LoginWarning.class));
   }
 
   @Override

@@ -1,0 +1,115 @@
+package io.cornerstone.testkit.junit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.Credentials;
+import io.cornerstone.testkit.cluster.TestCluster;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** A test turns logins on in the cluster of its class. */
+class LoginWarningIT {
+  private static final Credentials ROOT = new Credentials("root", "secret");
+
+  private static void turnLoginsOn(Client client) {
+    client.auth().userAdd(ROOT.user(), ROOT.password()).join();
+    client.auth().userGrantRole(ROOT.user(), "root").join();
+    client.auth().enable().join();
+  }
+
+  private static Client asRoot(Client client) {
+    return Client.connect(client.config().withCredentials(ROOT));
+  }
+
+  @WithCluster(isolation = Isolation.CLUSTER)
+  @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+  static class LeavesThemOn {
+    @Test
+    @Order(1)
+    void protects(Client client) {
+      turnLoginsOn(client);
+    }
+
+    @RepeatedTest(2)
+    @Order(2)
+    void needsALogin(Client client) {
+      System.err.println("a later test begins");
+      assertThatThrownBy(client.kv().get("a")::join).hasMessageContaining("user name is empty");
+      try (Client root = asRoot(client)) {
+        root.kv().put("a", "b").join();
+      }
+    }
+  }
+
+  @WithCluster(isolation = Isolation.CLUSTER)
+  @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+  static class FollowsTheAdvice {
+    @Test
+    @Order(1)
+    void turnsThemOff(Client client) {
+      turnLoginsOn(client);
+      try (Client root = asRoot(client)) {
+        root.auth().disable().join();
+      }
+    }
+
+    @Test
+    @Order(2)
+    @WithCluster(isolation = Isolation.CLUSTER)
+    void hasItsOwnCluster(Client client) {
+      turnLoginsOn(client);
+    }
+
+    @Test
+    @Order(3)
+    void needsNoLogin(Client client) {
+      assertThat(client.kv().get("a").join().kvs()).isEmpty();
+    }
+  }
+
+  @WithCluster(accessControl = true)
+  static class DeclaresThem {
+    @RepeatedTest(2)
+    void isLoggedIn(TestCluster cluster, Client client) {
+      assertThat(client.kv().get("a").join().kvs()).isEmpty();
+    }
+  }
+
+  private static List<String> logOf(Class<?> tests, int count) {
+    ByteArrayOutputStream log = new ByteArrayOutputStream();
+    PrintStream before = System.err;
+    System.setErr(new PrintStream(log, true, UTF_8));
+    try {
+      Cases.assertPass(tests, count);
+    } finally {
+      System.setErr(before);
+    }
+    return log.toString(UTF_8)
+        .lines()
+        .filter(line -> line.contains("logins are") || line.contains("a later test begins"))
+        .toList();
+  }
+
+  @Test
+  void warnsOnceBeforeTheNextTestAndLeavesTheLoginsOn() {
+    List<String> log = logOf(LeavesThemOn.class, 3);
+
+    assertThat(log).hasSize(3);
+    assertThat(log.get(0)).contains("after the test protects", "user name is empty");
+  }
+
+  @Test
+  void isQuietIfTheLaterTestsCanWork() {
+    assertThat(logOf(FollowsTheAdvice.class, 3)).isEmpty();
+    assertThat(logOf(DeclaresThem.class, 2)).isEmpty();
+  }
+}
