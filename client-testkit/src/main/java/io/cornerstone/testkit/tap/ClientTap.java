@@ -17,10 +17,11 @@ import java.util.regex.Pattern;
 
 /** Stands between one client and all its channels. Thread-safe. */
 public final class ClientTap implements ChannelWrapper {
-  /** The remedy for a client that is open on purpose. */
+  /** The remedies for a client that is open on purpose. */
   static final String ADVICE =
-      "an application that outlives a test class, as in Quarkus, needs one cluster for all"
-          + " classes: see docs/guide/quarkus.md";
+      "to test a restart, keep the cluster open: stop its members and call restartAll(), or call"
+          + " faults().wipeAll() for a restart without data. An application that outlives a test"
+          + " class, as in Quarkus, needs one cluster for all classes: see docs/guide/quarkus.md";
 
   private static final Pattern ADDRESS = Pattern.compile("https?://(.+):([0-9]{1,5})/?");
   private static final Set<String> LOOPBACK = Set.of("127.0.0.1", "localhost", "[::1]");
