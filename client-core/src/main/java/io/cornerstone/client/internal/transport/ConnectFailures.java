@@ -31,8 +31,13 @@ final class ConnectFailures {
 
   private ConnectFailures() {}
 
-  /** The explanation for the status of a request that was not sent; empty if there is none. */
-  static Optional<String> explain(Address address, Status status) {
+  /**
+   * The explanation for the status of a request that was not sent; empty if there is none.
+   *
+   * @param hasWorked whether the endpoint has worked before. A closed connection is then no sign of
+   *     a wrong scheme: a balancer without a member closes it too.
+   */
+  static Optional<String> explain(Address address, boolean hasWorked, Status status) {
     String description = String.valueOf(status.getDescription());
     Throwable cause = status.getCause();
     List<Throwable> causes = cause == null ? List.of() : Throwables.getCausalChain(cause);
@@ -55,7 +60,7 @@ final class ConnectFailures {
     if (all.contains(HTTP_1_BYTES)) {
       return Optional.of("the server answers with HTTP/1 instead of gRPC; " + PEER_PORT_HINT);
     }
-    return isTls ? overTls(all, causes) : withoutTls(address, all);
+    return isTls ? overTls(all, causes, hasWorked) : withoutTls(address, all, hasWorked);
   }
 
   /** Whether a connection has ended as it does when the server refuses the client's certificate. */
@@ -66,7 +71,7 @@ final class ConnectFailures {
         && (has(causes, SSLException.class) || isClosed(status.getDescription() + " " + causes));
   }
 
-  private static Optional<String> overTls(String all, List<Throwable> causes) {
+  private static Optional<String> overTls(String all, List<Throwable> causes, boolean hasWorked) {
     if (all.contains("not an SSL/TLS record") || all.contains("WRONG_VERSION_NUMBER")) {
       return Optional.of("the server does not answer with TLS; " + USE_HTTP);
     }
@@ -85,9 +90,12 @@ final class ConnectFailures {
       return Optional.of("the server offers only HTTP/1 over TLS, not gRPC; " + PEER_PORT_HINT);
     }
     if (isClosed(all)) {
+      String closed = "the server closed the connection during the TLS handshake";
+      if (all.contains("TlsHandler")) {
+        return Optional.of(hasWorked ? closed : closed + "; " + USE_HTTP);
+      }
       // With TLS 1.3, a server rejects a client certificate after the client's handshake has ended.
-      String hint = all.contains("TlsHandler") ? USE_HTTP : "it may require a client certificate";
-      return Optional.of("the server closed the connection during the TLS handshake; " + hint);
+      return Optional.of(closed + "; it may require a client certificate");
     }
     return has(causes, SSLException.class)
         ? Optional.of("the TLS handshake failed: " + last(causes))
@@ -106,15 +114,16 @@ final class ConnectFailures {
     return "the certificate of the server is not trusted; check trusted-ca-file: " + last(causes);
   }
 
-  private static Optional<String> withoutTls(Address address, String all) {
+  private static Optional<String> withoutTls(Address address, String all, boolean hasWorked) {
     if (all.contains(TLS_ALERT_BYTES)) {
       return Optional.of("the server answers with TLS; use https://");
     }
     if (all.contains("First received frame was not SETTINGS")) {
       return Optional.of("the server does not answer with gRPC; check the port");
     }
+    String closed = "the server closed the connection without an answer";
     return address instanceof Address.Tcp && isClosed(all)
-        ? Optional.of("the server closed the connection without an answer; " + USE_HTTPS)
+        ? Optional.of(hasWorked ? closed : closed + "; " + USE_HTTPS)
         : Optional.empty();
   }
 

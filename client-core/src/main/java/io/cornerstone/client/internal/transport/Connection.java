@@ -173,6 +173,7 @@ final class Connection {
     @Override
     public void streamCreated(Attributes transportAttributes, Metadata headers) {
       remote = transportAttributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+      endpoint.worked(); // gRPC creates a stream only on a connection that is ready.
     }
 
     @Override

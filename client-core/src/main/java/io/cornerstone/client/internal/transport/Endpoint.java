@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ public final class Endpoint {
   private final boolean isInstance;
   private final Dialer dialer;
   private final OwnCertificate ownCertificate;
+  private final AtomicBoolean hasWorked;
   private final ClientClock clock;
   private final OutageLog outages;
   private final AtomicLong lastWake = new AtomicLong();
@@ -69,11 +71,13 @@ public final class Endpoint {
       boolean isInstance,
       Dialer dialer,
       OwnCertificate ownCertificate,
+      AtomicBoolean hasWorked,
       ClientClock clock) {
     this.address = address;
     this.isInstance = isInstance;
     this.dialer = dialer;
     this.ownCertificate = ownCertificate;
+    this.hasWorked = hasWorked;
     this.clock = clock;
     this.outages = new OutageLog(address);
     this.connection = dial(null);
@@ -126,6 +130,22 @@ public final class Endpoint {
 
   boolean wasCalled() {
     return wasCalled;
+  }
+
+  /** Records that a server has completed the handshakes of a connection. */
+  void worked() {
+    if (!hasWorked.get()) {
+      hasWorked.set(true);
+    }
+  }
+
+  /** Whether a connection has ever worked, which proves that the scheme and the port are right. */
+  boolean hasWorked() {
+    return hasWorked.get();
+  }
+
+  boolean isRetired() {
+    return isRetired;
   }
 
   boolean isConnected() {

@@ -65,9 +65,11 @@ final class EndpointPool {
   private final @Nullable Network network;
   private final Listener listener;
   private final RedialLimit redials;
+  private final NameCacheHint nameCache = new NameCacheHint();
   private final AtomicInteger next = new AtomicInteger();
   private final ReentrantLock lock = new ReentrantLock();
   private volatile List<Endpoint> endpoints = List.of();
+  private volatile ConfiguredEndpoints configured = ConfiguredEndpoints.NONE;
   private volatile Set<String> excluded = Set.of();
   private volatile ChannelWrapper wrapper = ChannelWrapper.NONE;
   private volatile @Nullable ManagedChannel local;
@@ -114,6 +116,11 @@ final class EndpointPool {
   /** Sets the wrapper of the channels, before the first address is used. */
   void setWrapper(ChannelWrapper wrapper) {
     this.wrapper = wrapper;
+  }
+
+  /** Sets the endpoints of the configuration, before the first address is used. */
+  void setConfigured(ConfiguredEndpoints configured) {
+    this.configured = configured;
   }
 
   /** Sets the channel of {@link Address#LOCAL}, before that address is used. */
@@ -202,6 +209,7 @@ final class EndpointPool {
         peerTls.containsKey(address),
         failed -> wrapper.wrap(address.toString(), dialer.dial(failed)),
         own,
+        configured.workedMark(address),
         clock);
   }
 
@@ -336,7 +344,12 @@ final class EndpointPool {
       long pause = backoff.steadyPauseNanos(failures + FAILURES_HEAD_START);
       long since = endpoint.avoid(failures, startedAt, clock.nanos() + pause, failure);
       endpoint.resolveIfConnected();
-      log(endpoint, failure, isConnectFailure(endpoint, failure));
+      boolean isConnectFailure = isConnectFailure(endpoint, failure);
+      log(endpoint, failure, isConnectFailure);
+      // A simulated network does not ask the JVM for names.
+      if (isConnectFailure && isLogged && network == null && !owner.hasHealthy()) {
+        owner.nameCache.unreachable(endpoint, owner.configured);
+      }
       owner.redial(connection, since);
       listener.onFailed();
     } else if (failure.kind() == FailureKind.REFUSED) {

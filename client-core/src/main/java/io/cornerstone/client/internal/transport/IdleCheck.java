@@ -45,7 +45,11 @@ final class IdleCheck {
       return;
     }
     ConnectivityState state = endpoint.channel().getState(true);
-    if (state == ConnectivityState.READY || state == ConnectivityState.SHUTDOWN) {
+    if (state == ConnectivityState.READY) {
+      endpoint.worked();
+      return;
+    }
+    if (state == ConnectivityState.SHUTDOWN) {
       return;
     }
     if (state == ConnectivityState.TRANSIENT_FAILURE) {

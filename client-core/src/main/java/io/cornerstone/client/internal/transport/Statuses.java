@@ -24,12 +24,18 @@ final class Statuses {
    * @param sent see {@link SentMark}
    */
   static Failure failure(Address address, boolean sent, Status status) {
+    return classify(address, false, sent, status);
+  }
+
+  private static Failure classify(Address address, boolean hasWorked, boolean sent, Status status) {
     String text = text(status);
     if (!sent) {
       String proxy =
           address instanceof Address.Tcp tcp ? ProxiedHosts.hint(tcp.host(), tcp.port()) : "";
       return Failure.of(
-          false, code(status), ConnectFailures.explain(address, status).orElse(text) + proxy);
+          false,
+          code(status),
+          ConnectFailures.explain(address, hasWorked, status).orElse(text) + proxy);
     }
     if (lacksService(status)) {
       // The request was not applied, and another endpoint may be right.
@@ -49,7 +55,7 @@ final class Statuses {
     }
     return endpoint.isInstance() && lacksService(status)
         ? Failure.of(false, StatusCode.UNAVAILABLE, "the member of this instance does not serve")
-        : failure(endpoint.address(), sent, status);
+        : classify(endpoint.address(), endpoint.hasWorked(), sent, status);
   }
 
   private static boolean lacksService(Status status) {

@@ -72,6 +72,7 @@ public final class Transport {
             : config.endpoints().stream()
                 .map(text -> EndpointSpec.parse(text, config.tls()))
                 .toList();
+    pool.setConfigured(new ConfiguredEndpoints(specs));
     if (local != null) {
       pool.setLocal(new LocalChannel(local, env.loop(), config.callbackExecutor().isEmpty()));
     }

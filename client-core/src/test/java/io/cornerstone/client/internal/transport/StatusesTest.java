@@ -31,6 +31,15 @@ class StatusesTest {
   }
 
   @Test
+  void guessesAPortWithoutTlsOnlyForAnEndpointThatHasNeverWorked() {
+    Status closed = Status.UNAVAILABLE.withDescription("Connection closed; [TlsHandler#0]");
+
+    assertThat(ConnectFailures.explain(TLS, false, closed).orElseThrow()).endsWith("use http://");
+    assertThat(ConnectFailures.explain(TLS, true, closed))
+        .hasValue("the server closed the connection during the TLS handshake");
+  }
+
+  @Test
   void reportsAnUnknownCauseWithoutThePipeline() {
     assertThat(text(TLS, new IOException("No route to host")))
         .isEqualTo("io exception: No route to host");
