@@ -1,5 +1,6 @@
 package io.cornerstone.cli.gateway;
 
+import com.google.common.base.Ticker;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.protocol.library.ConnectDeadline;
 import io.grpc.netty.shaded.io.netty.bootstrap.Bootstrap;
@@ -21,7 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Opens connections to one endpoint without blocking an event loop. Thread-safe. */
+/**
+ * Opens connections to one endpoint without blocking an event loop. If a lookup fails, it uses the
+ * addresses of a recent one, so that a short failure of DNS is no outage. Thread-safe.
+ */
 final class Dialer {
   /** Finds the addresses of the endpoint; may block. */
   @FunctionalInterface
@@ -29,21 +33,38 @@ final class Dialer {
     List<InetSocketAddress> resolve() throws IOException;
   }
 
+  /** As long as the JVM's default cache. An older address may belong to another host by now. */
+  private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  private record Found(List<InetSocketAddress> addresses, long atNanos) {}
+
   private final Resolver resolver;
   private final Executor lookups;
   private final int timeoutMillis;
   private final ConnectDeadline handshakes;
+  private final Ticker clock;
   private final Object lock = new Object();
+  private volatile @Nullable Found lastFound;
 
   // The lookup in progress, which all connections share: an endpoint blocks at most one thread.
   @GuardedBy("lock")
   private @Nullable Promise<List<InetSocketAddress>> lookup;
 
   Dialer(Resolver resolver, Executor lookups, Duration timeout) {
+    this(resolver, lookups, timeout, Ticker.systemTicker());
+  }
+
+  Dialer(Resolver resolver, Executor lookups, Duration timeout, Ticker clock) {
     this.resolver = resolver;
     this.lookups = lookups;
     this.timeoutMillis = Math.toIntExact(timeout.toMillis());
     this.handshakes = new ConnectDeadline(timeout);
+    this.clock = clock;
+  }
+
+  /** Looks the endpoint up, so that the first connection too has addresses to fall back on. */
+  void prepare(EventLoop loop) {
+    final Future<?> unused = addresses(loop);
   }
 
   /** Closes a socket that {@link #dial} has opened if the endpoint does not serve it. */
@@ -57,8 +78,11 @@ final class Dialer {
     final Future<List<InetSocketAddress>> addresses = addresses(loop);
     addresses.addListener(
         resolved -> {
+          final Found last = lastFound;
           if (resolved.isSuccess()) {
             connect(loop, addresses.getNow().iterator(), result);
+          } else if (last != null && clock.read() - last.atNanos() < KEPT_NANOS) {
+            connect(loop, last.addresses().iterator(), result);
           } else {
             result.setFailure(resolved.cause());
           }
@@ -86,7 +110,9 @@ final class Dialer {
 
   private void resolve(Promise<List<InetSocketAddress>> result) {
     try {
-      result.trySuccess(resolver.resolve());
+      final List<InetSocketAddress> addresses = resolver.resolve();
+      lastFound = new Found(addresses, clock.read());
+      result.trySuccess(addresses);
     } catch (IOException e) {
       result.tryFailure(e);
     } finally {

@@ -82,7 +82,10 @@ public final class Gateway implements AutoCloseable {
             new DefaultThreadFactory("gateway", true));
     final Gateway gateway = new Gateway(config, loops);
     gateway.listen();
-    config.endpoints().forEach(endpoint -> gateway.scheduleCheck(endpoint, loops.next()));
+    for (GatewayEndpoint endpoint : config.endpoints()) {
+      gateway.dialer(endpoint).prepare(loops.next());
+      gateway.scheduleCheck(endpoint, loops.next());
+    }
     return gateway;
   }
 

@@ -3,6 +3,7 @@ package io.cornerstone.cli.server;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
 import java.lang.management.ManagementFactory;
+import java.security.Security;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -16,6 +17,11 @@ final class JvmDefaults {
   private static final String FREE_PERCENT_MIN = "MinHeapFreeRatio";
   private static final String FREE_PERCENT_MAX = "MaxHeapFreeRatio";
   private static final long IDLE_MILLIS = 30_000;
+  private static final String ADDRESS_TTL_FLAG = "sun.net.inetaddr.ttl";
+  private static final String FAILURE_TTL = "networkaddress.cache.negative.ttl";
+  private static final String FAILURE_TTL_FLAG = "sun.net.inetaddr.negative.ttl";
+  private static final String JDK_FAILURE_SECONDS = "10";
+  private static final String SHORT_SECONDS = "1";
 
   private JvmDefaults() {}
 
@@ -25,6 +31,23 @@ final class JvmDefaults {
     System.getProperties().putIfAbsent(NETTY + "jfr.enabled", "false");
     // The detector records a stack trace for a sample of all buffers. Tests keep it on.
     System.getProperties().putIfAbsent(NETTY + "leakDetection.level", "disabled");
+  }
+
+  /**
+   * Makes the JVM keep addresses and failed lookups for one second, so that the gateway and the
+   * proxy find a member that has restarted at a new address. Must run before the first lookup.
+   *
+   * <p>Members keep the default. With a short cache, their rolling update ends before the caches of
+   * their clients expire, and those clients lose their locks.
+   */
+  static void shortenNameCache() {
+    // The JDK reads this flag only if the security property is not set.
+    System.getProperties().putIfAbsent(ADDRESS_TTL_FLAG, SHORT_SECONDS);
+    // The JDK's own java.security sets this property, so the JDK ignores the flag for failures.
+    // That value cannot be told from the same value of a user, who can set it with the flag.
+    if (JDK_FAILURE_SECONDS.equals(Security.getProperty(FAILURE_TTL))) {
+      Security.setProperty(FAILURE_TTL, System.getProperty(FAILURE_TTL_FLAG, SHORT_SECONDS));
+    }
   }
 
   /** Makes the default collector, G1, return unused heap to the system when the load has ended. */

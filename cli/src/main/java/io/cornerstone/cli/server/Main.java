@@ -44,6 +44,9 @@ public final class Main {
   public static void main(String[] arguments) {
     Locale.setDefault(Locale.ROOT); // Scripts read the output, so its digits are always ASCII.
     JvmDefaults.configureNetwork();
+    if (arguments.length > 0 && List.of("gateway", "grpc-proxy").contains(arguments[0])) {
+      JvmDefaults.shortenNameCache();
+    }
     if (arguments.length > 0 && arguments[0].equals("ctl")) {
       LogSetup.apply(LogSetup.CLIENT, System.out, System.err);
       CtlProcess.main(List.of(arguments).subList(1, arguments.length));
