@@ -1,5 +1,6 @@
 package io.cornerstone.cli.gateway;
 
+import io.cornerstone.internal.input.Endpoints;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -44,6 +45,10 @@ final class Addresses {
    */
   static List<InetSocketAddress> resolve(GatewayEndpoint endpoint, InetSocketAddress listener)
       throws IOException {
+    if (endpoint.host().contains("@")) { // The exception of a lookup would repeat the login.
+      throw new IOException(
+          "failed to resolve endpoint host: " + Endpoints.printable(endpoint.host()));
+    }
     final InetAddress[] hosts;
     try {
       hosts = InetAddress.getAllByName(endpoint.host());

@@ -1,5 +1,6 @@
 package io.cornerstone.cli.gateway;
 
+import io.cornerstone.internal.input.Endpoints;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -78,7 +79,8 @@ public record GatewayConfig(
           ? new InetSocketAddress(parsed.getPort())
           : new InetSocketAddress(parsed.getHostString(), parsed.getPort());
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("failed to validate listen address: " + text, e);
+      throw new IllegalArgumentException(
+          "failed to validate listen address: " + Endpoints.printable(text), e);
     }
   }
 

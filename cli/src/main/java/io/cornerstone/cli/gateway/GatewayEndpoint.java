@@ -41,7 +41,8 @@ public record GatewayEndpoint(String host, int port, int priority, int weight) {
       return new GatewayEndpoint(address.getHostString(), address.getPort(), 0, 0);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "error parsing endpoint \"" + text + "\": " + e.getMessage() + Endpoints.listHint(text),
+          "error parsing endpoint \"%s\": %s%s"
+              .formatted(Endpoints.printable(text), e.getMessage(), Endpoints.listHint(text)),
           e);
     }
   }

@@ -2,6 +2,7 @@ package io.cornerstone.cli.gateway;
 
 import io.cornerstone.cli.discovery.SrvLookup;
 import io.cornerstone.cli.discovery.SystemSrvLookup;
+import io.cornerstone.internal.input.Endpoints;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -82,7 +83,9 @@ public final class SrvEndpoints {
                       found.target(), found.port(), found.priority(), found.weight()))
           .toList();
     } catch (IOException e) {
-      log.info("no SRV records: service={} error={}", name, e.getMessage());
+      final String shown = Endpoints.printable(name); // The domain may be a URL by mistake.
+      final String error = String.valueOf(e.getMessage()).replace(name, shown);
+      log.info("no SRV records: service={} error={}", shown, error);
       return List.of();
     }
   }

@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.internal.address.EndpointSpec;
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.env.MemoryBudget;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -257,16 +259,25 @@ public final class ProxyConfig {
     return new ProxyConfig(changed);
   }
 
-  /** Parses a URL to listen on. Without a host, it stands for all interfaces. */
+  /**
+   * Parses a URL to listen on. Without a host, it stands for all interfaces. A login has no effect,
+   * and is removed so that no message repeats it.
+   */
   static URI listenUrl(String text) {
-    URI url = URI.create(text.replace("://:", "://0.0.0.0:"));
+    String refusal = "cannot listen on " + Endpoints.printable(text) + ": ";
+    URI url;
+    try {
+      url = new URI(text.replace("://:", "://0.0.0.0:"));
+    } catch (URISyntaxException e) {
+      throw new IllegalArgumentException(refusal + e.getReason()); // Its message has the login.
+    }
     check(
         text.matches("https?://[^/]*/?")
             && url.getHost() != null
             && url.getPort() >= 0
             && url.getPort() <= PORT_MAX,
-        "cannot listen on " + text + ": expected a host and a port");
-    return url;
+        refusal + "expected a host and a port");
+    return URI.create(Endpoints.withoutLogin(url.toString()));
   }
 
   private static void checkDuration(String name, Duration value) {

@@ -127,7 +127,7 @@ public final class GatewayCommand {
     if (found.isEmpty()) {
       // Not a constant: this class is initialized before the log is set up.
       LoggerFactory.getLogger(GatewayCommand.class)
-          .warn("no usable SRV record, using --endpoints: domain={}", domain);
+          .warn("no usable SRV record, using --endpoints: domain={}", Endpoints.printable(domain));
     }
     return found;
   }

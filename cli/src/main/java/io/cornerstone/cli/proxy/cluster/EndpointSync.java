@@ -2,6 +2,7 @@ package io.cornerstone.cli.proxy.cluster;
 
 import io.cornerstone.cli.proxy.upstream.Upstreams;
 import io.cornerstone.client.internal.address.EndpointSpec;
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.MemberListRequest;
 import io.cornerstone.protocol.MemberListResponse;
@@ -85,7 +86,7 @@ public final class EndpointSync {
           ? Optional.of(url)
           : Optional.empty();
     } catch (IllegalArgumentException e) {
-      log.debug("a member announces an invalid address: url={}", announced);
+      log.debug("a member announces an invalid address: url={}", Endpoints.printable(announced));
       return Optional.empty();
     }
   }

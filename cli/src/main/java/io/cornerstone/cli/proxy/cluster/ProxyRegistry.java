@@ -6,6 +6,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.ByteString;
 import io.cornerstone.cli.proxy.upstream.Span;
+import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.protocol.LeaseGrantRequest;
@@ -108,7 +109,8 @@ public final class ProxyRegistry {
         .thenRun(
             () -> {
               isRegistered = true;
-              log.info("registered the proxy: address={}", self.getClientURLs(0));
+              log.info(
+                  "registered the proxy: address={}", Endpoints.printable(self.getClientURLs(0)));
             });
   }
 

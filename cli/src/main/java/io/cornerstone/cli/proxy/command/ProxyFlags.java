@@ -211,7 +211,7 @@ public final class ProxyFlags {
       }
       // Not a constant: this class is initialized before the log is set up.
       LoggerFactory.getLogger(ProxyFlags.class)
-          .warn("no usable SRV record, using --endpoints: domain={}", domain);
+          .warn("no usable SRV record, using --endpoints: domain={}", Endpoints.printable(domain));
     }
     return Endpoints.split(values.get(ENDPOINTS)).stream().distinct().toList();
   }
