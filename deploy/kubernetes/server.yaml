@@ -2,7 +2,10 @@
 #   kubectl create secret generic cornerstone --from-literal=join-secret="$(openssl rand -hex 16)"
 #   kubectl apply -f server.yaml
 # Applications connect to dns+https:///cornerstone-peers:2379 with that secret, so they can avoid a member
-# that is cut off. For single commands, https://cornerstone:2379 is enough. After the loss of two volumes:
+# that is cut off. Give them member-sync-interval=2s too: each restarted pod has a new address, and without
+# member sync a rolling update can cost them their locks. A short DNS cache in their JVM also shortens the
+# outage after all pods have moved at once; see docs/reference/client-connection.md.
+# For single commands, https://cornerstone:2379 is enough. After the loss of two volumes:
 #   kubectl exec SURVIVOR -- cornerstone recover
 
 # The instances find each other here, also before they are ready.
