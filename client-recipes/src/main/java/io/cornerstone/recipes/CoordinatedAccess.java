@@ -100,7 +100,7 @@ public class CoordinatedAccess {
     try {
       acquisition = lock.acquire(context.deadline(timeout));
     } catch (TimeoutException e) {
-      throw cluster.late(timeout, lock.localHolder());
+      throw cluster.late(timeout, lock.obstacle());
     }
     return perform(acquisition, work);
   }
@@ -158,7 +158,7 @@ public class CoordinatedAccess {
       return new CoordinatedHold(
           context, own.hold(), new CoordinatedHold.Ending(own::release, own::close));
     } catch (TimeoutException e) {
-      throw cluster.late(timeout, lock.localHolder());
+      throw cluster.late(timeout, lock.obstacleInCluster());
     }
   }
 

@@ -109,6 +109,6 @@ public record AsyncAccess(
   /** The error for a wait that has timed out. Blocks while it reads the holder. */
   public TimeoutException late(@Nullable Duration timeout) throws InterruptedException {
     return cluster.late(
-        timeout == null ? context.client().config().callTimeout() : timeout, lock.localHolder());
+        timeout == null ? context.client().config().callTimeout() : timeout, lock.obstacle());
   }
 }

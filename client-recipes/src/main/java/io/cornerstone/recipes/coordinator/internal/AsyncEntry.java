@@ -109,9 +109,11 @@ public final class AsyncEntry {
       hold.release();
       throw closed;
     }
+    Registration record = access.lock().recordAtGate(hold);
     Supplier<CompletableFuture<?>> release =
         () -> {
           left.complete(null);
+          record.close();
           claim.close();
           return answerOf(
                   context.client(), hold.release().whenComplete((how, failure) -> part.forget()))

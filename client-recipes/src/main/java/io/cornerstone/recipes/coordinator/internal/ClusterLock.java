@@ -9,6 +9,7 @@ import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.internal.thread.BlockingLock;
+import io.cornerstone.recipes.internal.thread.LocalObstacle;
 import io.cornerstone.recipes.internal.thread.LockSource;
 import io.cornerstone.recipes.internal.thread.NestedWaits;
 import io.cornerstone.recipes.internal.thread.ThreadHabits.Tracker;
@@ -318,15 +319,11 @@ public final class ClusterLock implements LockSource<Acquisition> {
   }
 
   /** The error for a wait that has timed out. Reads the holder if the cluster answers. */
-  public TimeoutException late(Duration timeout, Optional<Thread> localHolder)
+  public TimeoutException late(Duration timeout, Optional<LocalObstacle> local)
       throws InterruptedException {
     String obstacle =
-        localHolder.isPresent()
-            ? "%s is held by %s, in the thread %s"
-                .formatted(
-                    names.size() == 1 ? "it" : "one of them",
-                    context.instanceName(),
-                    localHolder.get().getName())
+        local.isPresent()
+            ? local.get().describe(names.size() == 1 ? "it" : "one of them", context.instanceName())
             : Holders.describe(context, names, use);
     return new TimeoutException(
         title()

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.internal.thread;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
+import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.FairGate;
 import java.util.Optional;
@@ -35,6 +36,14 @@ public interface BlockingLock<A> {
     return Optional.empty();
   }
 
+  /**
+   * Records the hold of work without a thread that has passed the {@link #gate}. The result must be
+   * closed before that work leaves the gate.
+   */
+  default Registration recordAtGate(Hold hold) {
+    return () -> {};
+  }
+
   /** Whether the calling thread holds either side of a reentrant lock. */
   default boolean isHeldByCaller() {
     return false;
@@ -43,5 +52,15 @@ public interface BlockingLock<A> {
   /** A thread of this process that holds the lock exclusively. */
   default Optional<Thread> localHolder() {
     return Optional.empty();
+  }
+
+  /** What keeps a caller from the lock in the cluster: a {@link #localHolder} with a valid hold. */
+  default Optional<LocalObstacle> obstacleInCluster() {
+    return Optional.empty();
+  }
+
+  /** What keeps a caller from the lock if that caller has to pass the {@link #gate} first. */
+  default Optional<LocalObstacle> obstacle() {
+    return obstacleInCluster();
   }
 }

@@ -104,4 +104,9 @@ public final class JointThreadLock<A> implements BlockingLock<A> {
   public Optional<Thread> localHolder() {
     return locks.stream().flatMap(lock -> lock.localHolder().stream()).findFirst();
   }
+
+  @Override
+  public Optional<LocalObstacle> obstacleInCluster() {
+    return locks.stream().flatMap(lock -> lock.obstacleInCluster().stream()).findFirst();
+  }
 }

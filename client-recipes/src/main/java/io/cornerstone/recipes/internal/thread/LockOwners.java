@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.thread;
 
+import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.plumbing.FairGate;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import java.util.List;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 public class LockOwners<A> {
   /** Admits one thread that holds this lock alone and exclusively, or contends for that. */
   final FairGate gate = new FairGate(1);
+
+  /** The hold of the work that occupies the gate; null while there is none. Only for messages. */
+  volatile @Nullable Hold holdAtGate;
 
   final Map<Thread, Owner<A>> byThread = new ConcurrentHashMap<>();
 

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.internal.thread;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.FairGate;
@@ -107,6 +108,9 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
   private A own(A acquisition) {
     Owner<A> owner = new Owner<>(acquisition, !isShared, !isShared, List.of(this));
     register(owner);
+    if (owner.hasPassedGate) {
+      owners.holdAtGate = source.hold(acquisition);
+    }
     return count(owner);
   }
 
@@ -181,6 +185,7 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
   private void leaveGate(Owner<A> owner) {
     if (owner.hasPassedGate) {
       owner.hasPassedGate = false;
+      owners.holdAtGate = null;
       owners.gate.leave();
     }
   }
@@ -188,6 +193,15 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
   @Override
   public Optional<FairGate> gate() {
     return isShared ? Optional.empty() : Optional.of(owners.gate);
+  }
+
+  @Override
+  public Registration recordAtGate(Hold hold) {
+    if (isShared) {
+      return () -> {};
+    }
+    owners.holdAtGate = hold;
+    return () -> owners.holdAtGate = null;
   }
 
   @Override
@@ -201,6 +215,29 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
         .filter(owner -> owner.isExclusive)
         .map(owner -> owner.thread)
         .findAny();
+  }
+
+  @Override
+  public Optional<LocalObstacle> obstacleInCluster() {
+    return owners.byThread.values().stream()
+        .filter(owner -> owner.isExclusive && source.hold(owner.acquisition).isHeld())
+        .findAny()
+        .map(owner -> new LocalObstacle.Holder(owner.thread));
+  }
+
+  @Override
+  public Optional<LocalObstacle> obstacle() {
+    Hold hold = isShared ? null : owners.holdAtGate;
+    if (hold == null || hold.isHeld()) {
+      return obstacleInCluster();
+    }
+    String work =
+        owners.byThread.values().stream()
+            .filter(owner -> source.hold(owner.acquisition).equals(hold))
+            .findAny()
+            .map(owner -> "the thread " + owner.thread.getName())
+            .orElse("the asynchronous work");
+    return Optional.of(new LocalObstacle.FormerHolder(work, hold));
   }
 
   @Override
