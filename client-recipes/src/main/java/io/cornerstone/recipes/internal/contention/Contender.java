@@ -3,7 +3,6 @@ package io.cornerstone.recipes.internal.contention;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
@@ -30,7 +29,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +82,7 @@ final class Contender<T> {
   private final SerialExecutor steps;
   private final List<ContenderKey> keys = new ArrayList<>();
   private final List<Session> sessions;
-  private final List<Part> queues = new ArrayList<>(); // The first part in each queue.
+  private final JoinedQueues queues;
   private final LongFunction<T> whenAdmitted;
   private final @Nullable T whenBlocked; // Null for a contender that waits.
   private final WaiterFuture<T> result;
@@ -92,7 +90,6 @@ final class Contender<T> {
   private final List<Registration> sessionEnds = new ArrayList<>();
 
   private State state = State.NEW;
-  private List<QueuePosition> positions = List.of(); // In the order of the queues.
   private long createRevision; // Of the keys, from QUEUED on.
   private int probes;
   private @Nullable AtomicInteger stalls; // Null for a request that has only one key.
@@ -107,25 +104,14 @@ final class Contender<T> {
   Contender(List<Part> parts, LongFunction<T> whenAdmitted, @Nullable T whenBlocked) {
     for (Part part : parts) {
       keys.add(part.key());
-      if (!hasQueue(part.rule())) {
-        queues.add(part);
-      }
     }
+    this.queues = new JoinedQueues(parts);
     this.sessions = ContenderKey.sessionsOf(keys);
     this.client = sessions.get(0).client();
     this.steps = SerialExecutor.withoutHandOff(Environment.of(client));
     this.result = new WaiterFuture<>(Environment.of(client));
     this.whenAdmitted = whenAdmitted;
     this.whenBlocked = whenBlocked;
-  }
-
-  private boolean hasQueue(QueueRule rule) {
-    for (Part queue : queues) {
-      if (queue.rule().equals(rule)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Starts to contend with one key. Call it once. */
@@ -163,25 +149,11 @@ final class Contender<T> {
 
   /** Passes the error for a wait that has timed out to a step. */
   void describeTimeout(Duration timeout, Consumer<TimeoutException> step) {
-    steps.execute(() -> step.accept(Timeouts.notAcquired(timeout, subject(), lastFailure)));
+    steps.execute(() -> step.accept(Timeouts.notAcquired(timeout, queues.describe(), lastFailure)));
   }
 
   List<Subject> subjects() {
     return keys.stream().flatMap(key -> key.subject().stream()).toList();
-  }
-
-  /** The name of each queue, with its first session where that is known without a request. */
-  private String subject() {
-    List<String> names = new ArrayList<>();
-    for (Part queue : queues) {
-      String prefix = queue.rule().ownPrefix().utf8();
-      Optional<KeyValue> holder =
-          positions.isEmpty() ? Optional.empty() : positions.get(names.size()).holder();
-      names.add(
-          prefix.substring(0, prefix.length() - 1)
-              + holder.map(kv -> " (behind session " + kv.lease().hex() + ")").orElse(""));
-    }
-    return String.join(", ", names);
   }
 
   private void begin() {
@@ -196,15 +168,12 @@ final class Contender<T> {
   }
 
   private void probe() {
-    List<Compare> conditions = new ArrayList<>();
-    for (Part queue : queues) {
-      long readAt = probes == 0 ? 0 : positions.get(conditions.size()).readAt();
-      conditions.add(new Compare.CreateRevision(queue.rule().rivals(), Relation.LESS, readAt + 1));
-    }
+    List<Compare> conditions = queues.noneHasJoined();
     probes++;
     moveTo(State.PROBING);
     awaitWrite(
-        ContenderKey.enterIf(keys, conditions, firstPages(), this::shouldAbort, result::dispatch),
+        ContenderKey.enterIf(
+            keys, conditions, queues.firstPages(), this::shouldAbort, result::dispatch),
         this::probed);
   }
 
@@ -217,7 +186,7 @@ final class Contender<T> {
       createRevision = 0;
       follow(State.SURVEYING);
       for (int i = 0; i < queues.size() && state == State.SURVEYING; i++) {
-        positions.get(i).start(probed.get(i + 1), probed.revision());
+        queues.positions().get(i).start(probed.get(i + 1), probed.revision());
       }
     }
   }
@@ -227,7 +196,7 @@ final class Contender<T> {
     moveTo(State.ENTERING);
     awaitWrite(
         ContenderKey.enter(
-            keys, hasPages ? firstPages() : List.of(), this::shouldAbort, result::dispatch),
+            keys, hasPages ? queues.firstPages() : List.of(), this::shouldAbort, result::dispatch),
         entered -> entered(entered, hasPages && entered.succeeded()));
   }
 
@@ -237,23 +206,16 @@ final class Contender<T> {
     if (stalls != null && queues.size() > 1) {
       Runnable giveWay = () -> fail(new HoldLostException("the request has given way", false));
       deadlockCheck =
-          new DeadlockCheck(sessions.get(0), steps, positions, createRevision, stalls, giveWay);
+          new DeadlockCheck(
+              sessions.get(0), steps, queues.positions(), createRevision, stalls, giveWay);
     }
     for (int i = 0; i < queues.size() && state == State.QUEUED; i++) {
       if (hasPages) {
-        positions.get(i).start(entered.get(i), entered.revision());
+        queues.positions().get(i).start(entered.get(i), entered.revision());
       } else {
-        positions.get(i).recheck();
+        queues.positions().get(i).recheck();
       }
     }
-  }
-
-  private List<Op> firstPages() {
-    List<Op> pages = new ArrayList<>();
-    for (Part queue : queues) {
-      pages.add(Predecessors.newest(queue.rule()));
-    }
-    return pages;
   }
 
   /** The keys cannot be removed before the response to a request that may create them. */
@@ -275,30 +237,17 @@ final class Contender<T> {
 
   private void follow(State next) {
     moveTo(next);
-    QueuePosition.Owner owner = new PositionEvents();
-    positions = new ArrayList<>();
-    for (Part queue : queues) {
-      positions.add(new QueuePosition(steps, queue.rule(), queue.key(), createRevision, owner));
-    }
-  }
-
-  private boolean isEverywhere(Predicate<QueuePosition> condition) {
-    for (QueuePosition position : positions) {
-      if (!condition.test(position)) {
-        return false;
-      }
-    }
-    return true;
+    queues.follow(steps, createRevision, new PositionEvents());
   }
 
   private void hasRoomEverywhere() {
     if (state == State.SURVEYING) {
-      if (probes == PROBES_MAX || isEverywhere(QueuePosition::hasAmpleRoom)) {
+      if (probes == PROBES_MAX || queues.isEverywhere(QueuePosition::hasAmpleRoom)) {
         enter();
       } else {
         probe();
       }
-    } else if (isEverywhere(position -> !position.hasReadAgain())) {
+    } else if (queues.isEverywhere(position -> !position.hasReadAgain())) {
       admit(createRevision);
     } else if (keys.size() == 1) {
       admitAfterWait();
@@ -349,7 +298,7 @@ final class Contender<T> {
    * first, since the callbacks of the caller may block.
    */
   private void admitAfterWait() {
-    if (queues.stream().anyMatch(queue -> queue.rule().permits() > 1)) {
+    if (queues.hasSeveralPermits()) {
       Txn touch = ifKeysExist().then(keys.stream().map(ContenderKey::touch).toList());
       var unused = // After a refusal, the waiter continues when the key is deleted.
           Retry.untilAnswered(client, touch::commit, failure -> endedSession().isPresent());
@@ -413,7 +362,7 @@ final class Contender<T> {
 
   private void moveTo(State next) {
     state = next;
-    positions.forEach(QueuePosition::close);
+    queues.positions().forEach(QueuePosition::close);
     if (deadlockCheck != null) {
       deadlockCheck.close();
     }
@@ -439,7 +388,7 @@ final class Contender<T> {
   private final class PositionEvents implements QueuePosition.Owner {
     @Override
     public void onRoom() {
-      if (isEverywhere(QueuePosition::hasRoom)) {
+      if (queues.isEverywhere(QueuePosition::hasRoom)) {
         hasRoomEverywhere();
       } else if (deadlockCheck != null) {
         deadlockCheck.start();
