@@ -4,9 +4,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Compare;
-import io.cornerstone.client.txn.Op;
-import io.cornerstone.client.txn.Relation;
-import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
@@ -15,7 +12,6 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.contention.JointAcquirer.Part;
 import io.cornerstone.recipes.internal.layout.Subject;
 import io.cornerstone.recipes.internal.meters.Meters;
-import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.session.Session;
@@ -29,7 +25,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -259,33 +254,16 @@ final class Contender<T> {
   /** A position checks one key, and only until it has room. */
   private void confirm() {
     moveTo(State.CONFIRMING);
-    // With two conditions for each key, the largest request would exceed a server's limit.
-    Txn reads = ifKeysExist().then(keys.stream().map(own -> Op.get(own.key())).toList());
     steps.whenDone(
-        Retry.untilAnswered(client, reads::commit, this::shouldAbort),
-        confirmed -> {
-          if (state == State.CONFIRMING && confirmed.succeeded() && haveTheirLeases(confirmed)) {
+        new QueuedKeys(keys, createRevision).areIntact(this::shouldAbort),
+        areIntact -> {
+          if (state == State.CONFIRMING && areIntact) {
             admitAfterWait();
           } else {
             fail(keyDeleted());
           }
         },
         this::fail);
-  }
-
-  /** Rivals do not wait for a key that someone has overwritten without its lease. */
-  private boolean haveTheirLeases(TxnResult read) {
-    return IntStream.range(0, keys.size())
-        .allMatch(i -> read.get(i).kvs().get(0).lease().equals(keys.get(i).session().leaseId()));
-  }
-
-  private Txn ifKeysExist() {
-    return client
-        .txn()
-        .when(
-            keys.stream()
-                .map(key -> Compare.createRevision(key.key(), Relation.EQUAL, createRevision))
-                .toList());
   }
 
   private HoldLostException keyDeleted() {
@@ -299,9 +277,8 @@ final class Contender<T> {
    */
   private void admitAfterWait() {
     if (queues.hasSeveralPermits()) {
-      Txn touch = ifKeysExist().then(keys.stream().map(ContenderKey::touch).toList());
       var unused = // After a refusal, the waiter continues when the key is deleted.
-          Retry.untilAnswered(client, touch::commit, failure -> endedSession().isPresent());
+          new QueuedKeys(keys, createRevision).touch(failure -> endedSession().isPresent());
     }
     admit(createRevision);
   }
