@@ -34,12 +34,36 @@ public final class CoordinatedSemaphore extends CoordinatedAccess {
   /**
    * This semaphore for calls that take several permits, all of them or none.
    *
-   * @param count from 1 to the number of permits, and at most {@link Semaphore#PERMITS_AT_ONCE_MAX}
+   * @param count from 1 to the current number of permits, and at most {@link
+   *     Semaphore#PERMITS_AT_ONCE_MAX}
    */
   public CoordinatedAccess taking(int count) {
-    Arguments.requireInRange(count, 1, Math.min(permits, Semaphore.PERMITS_AT_ONCE_MAX), "permits");
+    int limit = context.permitLimits().get(name, permits);
+    Arguments.requireInRange(count, 1, Math.min(limit, Semaphore.PERMITS_AT_ONCE_MAX), "permits");
     ClusterLock several = ClusterLock.semaphore(context, name, permits, count);
     return new CoordinatedAccess(context, several, several);
+  }
+
+  /**
+   * Changes the number of permits for all semaphores of this name in the coordinator, earlier and
+   * later ones, also for {@link #taking} and {@link #async}. The number replaces the one that they
+   * were created with, and stays in memory until the coordinator closes. This method does not
+   * block, and any thread can call it.
+   *
+   * <p>Holders keep their permits, and waiters their places. A waiter for more permits than the new
+   * number fails with {@link IllegalArgumentException}, since it would block all behind it. Later
+   * calls for that many permits fail too. A try that has already begun may use the old number.
+   *
+   * <p>The call affects no other instance, so drive it from a {@link CoordinatedConfig}. Each
+   * instance applies its own number until it learns the new one. A change costs about three
+   * transactions for each waiter.
+   *
+   * @param permits from 1 to {@link Semaphore#PERMITS_MAX}
+   * @throws IllegalArgumentException if the number is outside of this range
+   */
+  public void setPermits(int permits) {
+    Arguments.requireInRange(permits, 1, Semaphore.PERMITS_MAX, "permits");
+    context.permitLimits().set(name, permits);
   }
 
   /**

@@ -146,7 +146,8 @@ public final class Coordinator implements AutoCloseable {
   /**
    * The semaphore with this name. Sends no request.
    *
-   * @param permits how many can be held at a time; while instances differ, each applies its own
+   * @param permits how many can be held at a time; while instances differ, each applies its own.
+   *     After {@link CoordinatedSemaphore#setPermits} for this name, that number applies instead.
    */
   public CoordinatedSemaphore semaphore(String name, int permits) {
     return new CoordinatedSemaphore(context, Arguments.requireName(name), permits);

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.lock;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
@@ -8,6 +9,7 @@ import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.Contention;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
+import io.cornerstone.recipes.internal.contention.PermitLimits;
 import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.internal.contention.ScopedCall;
 import io.cornerstone.recipes.internal.layout.KeyParts;
@@ -44,7 +46,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The number of permits can change in a deployment. Each contender applies its own number to the
  * requests before it, so there are never more holders than the highest number allows, and a process
  * logs the difference once. A request with a higher number can overtake one with a lower number.
- * Releases up to 0.6.0 fail with {@link IllegalStateException} when they find another number.
+ * Releases up to 0.6.0 fail with {@link IllegalStateException} when they find another number. With
+ * a session of a coordinator, the number from {@code CoordinatedSemaphore.setPermits} replaces the
+ * one that this object was created with.
  *
  * <p><b>Tokens.</b> The {@linkplain Hold#fencingToken token} of a permit is its position in the
  * queue: unique, and greater for each later request. It is no fencing token, since holders with
@@ -74,10 +78,7 @@ public final class Semaphore {
   public Semaphore(Session session, String name, int permits) {
     this.session = Objects.requireNonNull(session, "session");
     Arguments.requireInRange(permits, 1, PERMITS_MAX, "permits");
-    Bytes prefix = Bytes.of(Arguments.requireName(name) + "/");
-    Bytes value = KeyParts.PERMITS.concat(Bytes.of(permits + " " + name));
-    Optional<Subject> subject = Optional.of(new Subject(RecipeKind.SEMAPHORE, name));
-    this.rule = new Rule(prefix, value, permits, 1, subject);
+    this.rule = Rule.of(Arguments.requireName(name), permits, 1, PermitLimits.of(session));
     this.acquirer = new Acquirer<>(session, rule, OwnedKey::new);
   }
 
@@ -145,22 +146,58 @@ public final class Semaphore {
   }
 
   private Contention<Hold> contentionFor(int permits) {
-    int max = Math.min(rule.permits(), PERMITS_AT_ONCE_MAX);
+    int limit = rule.current().permits();
+    int max = Math.min(limit, PERMITS_AT_ONCE_MAX);
     Arguments.requireInRange(permits, 1, max, "the permits of one request");
     if (permits == 1) {
       return acquirer;
     }
     List<QueueRule> rules =
-        Collections.nCopies(
-            permits,
-            new Rule(rule.ownPrefix(), rule.value(), rule.permits(), permits, rule.subject()));
+        Collections.nCopies(permits, Rule.of(rule.name(), limit, permits, rule.limits()));
     return new JointAcquirer(session.client(), () -> new SessionEntry(session, rules));
   }
 
   /** The value has the name, which tells the keys from those of a semaphore with a nested name. */
   private record Rule(
-      Bytes ownPrefix, Bytes value, int permits, int permitsWanted, Optional<Subject> subject)
+      String name,
+      Bytes ownPrefix,
+      Bytes value,
+      int permits,
+      int permitsWanted,
+      PermitLimits limits)
       implements QueueRule {
+    static Rule of(String name, int permits, int wanted, PermitLimits limits) {
+      Bytes value = KeyParts.PERMITS.concat(Bytes.of(permits + " " + name));
+      return new Rule(name, Bytes.of(name + "/"), value, permits, wanted, limits);
+    }
+
+    @Override
+    public Optional<Subject> subject() {
+      return Optional.of(new Subject(RecipeKind.SEMAPHORE, name));
+    }
+
+    @Override
+    public QueueRule current() {
+      int limit = limits.get(name, permits);
+      return limit == permits ? this : of(name, limit, permitsWanted, limits);
+    }
+
+    @Override
+    public Registration onChange(Runnable action) {
+      return limits.onChange(name, action);
+    }
+
+    @Override
+    public Optional<IllegalArgumentException> excess() {
+      if (permitsWanted <= permits) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          new IllegalArgumentException(
+              "the request is for %d permits, but setPermits has left the semaphore %s only %d"
+                  .formatted(permitsWanted, name, permits)));
+    }
+
     @Override
     public boolean isIdentifiedByValue() {
       return true;
@@ -173,6 +210,9 @@ public final class Semaphore {
 
     @Override
     public Optional<String> differenceFrom(Collection<KeyValue> rivals) {
+      if (limits.isSet(name)) { // Holders keep their old number, and instances change one by one.
+        return Optional.empty();
+      }
       return rivals.stream()
           .map(KeyValue::value)
           .filter(other -> !other.equals(value) && other.startsWith(KeyParts.PERMITS))
@@ -180,7 +220,7 @@ public final class Semaphore {
           .map(
               other ->
                   "the semaphore %s has %d permits here, and %s for another contender; each applies its own number"
-                      .formatted(subject.orElseThrow().name(), permits, KeyParts.permits(other)));
+                      .formatted(name, permits, KeyParts.permits(other)));
     }
   }
 }

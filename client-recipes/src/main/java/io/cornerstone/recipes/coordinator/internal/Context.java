@@ -13,6 +13,7 @@ import io.cornerstone.recipes.coordinator.internal.quota.QuotaCheck;
 import io.cornerstone.recipes.internal.commit.CallerTransactions;
 import io.cornerstone.recipes.internal.commit.CommitSender;
 import io.cornerstone.recipes.internal.commit.DeferredWrite;
+import io.cornerstone.recipes.internal.contention.PermitLimits;
 import io.cornerstone.recipes.internal.contention.StopMargin;
 import io.cornerstone.recipes.internal.layout.Identity;
 import io.cornerstone.recipes.internal.layout.JobKeys;
@@ -103,6 +104,7 @@ public record Context(
             ? Optional.of(ThisProcess.identity(client, options.applicationName().orElse(""), name))
             : Optional.empty();
     var unused = sessions.attachment(Describer.class, () -> new Describer(name, identity));
+    var unusedLimits = PermitLimits.of(sessions);
     if (options.stopMargin().isPresent()) {
       sessions.attachment(StopMargin.class, () -> new StopMargin(options.stopMargin().get()));
     }
@@ -128,6 +130,10 @@ public record Context(
 
   public SharedStates states() {
     return SharedStates.of(sessions);
+  }
+
+  public PermitLimits permitLimits() {
+    return PermitLimits.of(sessions);
   }
 
   @SuppressWarnings("deprecation")

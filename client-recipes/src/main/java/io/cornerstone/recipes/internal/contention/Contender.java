@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * room there, so a failed try writes nothing. If others get in between repeatedly, it enters as a
  * waiting contender does, and leaves if it is not admitted.
  *
+ * <p>When the number of a semaphore's permits is changed, a waiter stores the new number in its
+ * keys before it decides by it. A try may keep the number with which it began.
+ *
  * <pre>
  * NEW         start                             ENTERING; a try: PROBING
  * PROBING     keys created                      DONE, admitted
@@ -45,8 +48,11 @@ import org.jspecify.annotations.Nullable;
  * QUEUED      room in all queues                DONE, admitted; several keys: CONFIRMING
  *             key deleted                       ENTERING; several keys: DONE, failed
  *             a DeadlockCheck says: give way    DONE, failed
+ *             the number of permits changed     RESIZING
+ * RESIZING    the write has ended               QUEUED; after another change: RESIZING
  * CONFIRMING  all keys are intact, or not       DONE, admitted or failed
- * PROBING, ENTERING   cancelled, late, session ended   WITHDRAWING, until the response; then DONE
+ *             the number of permits changed     RESIZING, after the response
+ * PROBING, ENTERING   cancelled, late, too large, session ended   WITHDRAWING; after the response: DONE
  * others      the same, a refusal, or a try without room   DONE
  * </pre>
  *
@@ -68,6 +74,7 @@ final class Contender<T> {
     SURVEYING,
     ENTERING,
     QUEUED,
+    RESIZING,
     CONFIRMING,
     WITHDRAWING,
     DONE
@@ -82,10 +89,11 @@ final class Contender<T> {
   private final @Nullable T whenBlocked; // Null for a contender that waits.
   private final WaiterFuture<T> result;
   private final CompletableFuture<Void> blocked = new ParkingFuture<>();
-  private final List<Registration> sessionEnds = new ArrayList<>();
+  private final List<Registration> listeners = new ArrayList<>();
 
   private State state = State.NEW;
   private long createRevision; // Of the keys, from QUEUED on.
+  private long writtenUpTo; // No known write to the keys is later.
   private int probes;
   private @Nullable AtomicInteger stalls; // Null for a request that has only one key.
   private @Nullable DeadlockCheck deadlockCheck;
@@ -153,12 +161,59 @@ final class Contender<T> {
 
   private void begin() {
     for (Session session : sessions) {
-      sessionEnds.add(session.onEnded(last -> steps.execute(() -> fail(session.expired()))));
+      listeners.add(session.onEnded(last -> steps.execute(() -> fail(session.expired()))));
     }
     if (whenBlocked == null) {
+      listeners.add(queues.onRuleChange(() -> result.dispatch(this::noticeRuleChange)));
       enter();
-    } else {
+    } else if (adoptRule()) {
       probe();
+    }
+  }
+
+  private void noticeRuleChange() {
+    steps.execute(
+        () -> {
+          queues.currentRule().excess().ifPresent(this::fail); // Also during an outage.
+          if (state == State.QUEUED && isOutdated()) {
+            resize();
+          }
+        });
+  }
+
+  /** Each state in which the contender waits for a response checks this afterwards. */
+  private boolean isOutdated() {
+    return whenBlocked == null && queues.hasRuleChanged();
+  }
+
+  /** Returns false if the request has failed instead, since it would block all later ones. */
+  private boolean adoptRule() {
+    QueueRule rule = queues.currentRule();
+    rule.excess().ifPresent(this::fail);
+    if (queues.adopt(rule)) {
+      keys.forEach(key -> key.setValue(rule.value()));
+    }
+    return !isOver();
+  }
+
+  /** Tools, and the next waiter of this process, tell holders from waiters by the stored number. */
+  private void resize() {
+    if (adoptRule()) {
+      moveTo(State.RESIZING);
+      steps.whenDone(
+          new QueuedKeys(keys, createRevision).rewrite(writtenUpTo, this::shouldAbort),
+          this::resized,
+          refusal -> resized(writtenUpTo)); // The new number also applies with a full store.
+    }
+  }
+
+  private void resized(long revision) {
+    writtenUpTo = revision;
+    if (state == State.RESIZING && isOutdated()) {
+      resize();
+    } else if (state == State.RESIZING) {
+      follow(State.QUEUED);
+      queues.positions().get(0).recheck();
     }
   }
 
@@ -187,6 +242,9 @@ final class Contender<T> {
   }
 
   private void enter() {
+    if (!adoptRule()) {
+      return;
+    }
     boolean hasPages = queues.size() + keys.size() <= ContenderKey.OPERATIONS_MAX;
     moveTo(State.ENTERING);
     awaitWrite(
@@ -197,6 +255,11 @@ final class Contender<T> {
 
   private void entered(TxnResult entered, boolean hasPages) {
     createRevision = ContenderKey.createRevision(entered);
+    writtenUpTo = entered.revision();
+    if (isOutdated()) {
+      resize();
+      return;
+    }
     follow(State.QUEUED);
     if (stalls != null && queues.size() > 1) {
       Runnable giveWay = () -> fail(new HoldLostException("the request has given way", false));
@@ -242,6 +305,8 @@ final class Contender<T> {
       } else {
         probe();
       }
+    } else if (isOutdated()) {
+      resize();
     } else if (queues.isEverywhere(position -> !position.hasReadAgain())) {
       admit(createRevision);
     } else if (keys.size() == 1) {
@@ -257,10 +322,12 @@ final class Contender<T> {
     steps.whenDone(
         new QueuedKeys(keys, createRevision).areIntact(this::shouldAbort),
         areIntact -> {
-          if (state == State.CONFIRMING && areIntact) {
-            admitAfterWait();
-          } else {
+          if (state != State.CONFIRMING || !areIntact) {
             fail(keyDeleted());
+          } else if (isOutdated()) {
+            resize();
+          } else {
+            admitAfterWait();
           }
         },
         this::fail);
@@ -344,7 +411,7 @@ final class Contender<T> {
       deadlockCheck.close();
     }
     if (isOver()) {
-      sessionEnds.forEach(Registration::close);
+      listeners.forEach(Registration::close);
     }
   }
 

@@ -55,7 +55,7 @@ public final class ContenderKey {
   private final Client client;
   private final String suffix;
   private final Bytes key;
-  private final Bytes value;
+  private volatile Bytes value;
 
   private final Optional<Subject> subject;
   private final Optional<Describer.Draft> note;
@@ -319,6 +319,15 @@ public final class ContenderKey {
               }
               return null;
             });
+  }
+
+  /** The value that the next write stores. */
+  Bytes value() {
+    return value;
+  }
+
+  void setValue(Bytes next) {
+    value = next;
   }
 
   /** Writes the key. */

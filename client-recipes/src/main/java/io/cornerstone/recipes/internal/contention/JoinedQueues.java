@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.contention;
 
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
@@ -14,6 +15,9 @@ import java.util.function.Predicate;
 /**
  * The queues that the keys of one {@link Contender} join, each with its rule and its {@link
  * QueuePosition}. Runs on the steps of that contender.
+ *
+ * <p>Only the rule of a semaphore can change, and a request for permits has one queue. So the
+ * methods for such changes look at the first queue alone.
  */
 final class JoinedQueues {
   private final List<Part> queues = new ArrayList<>(); // The first part in each queue.
@@ -42,6 +46,30 @@ final class JoinedQueues {
 
   boolean hasSeveralPermits() {
     return queues.stream().anyMatch(queue -> queue.rule().permits() > 1);
+  }
+
+  /** See {@link QueueRule#current}. */
+  QueueRule currentRule() {
+    return queues.get(0).rule().current();
+  }
+
+  boolean hasRuleChanged() {
+    return currentRule().permits() != queues.get(0).rule().permits();
+  }
+
+  /** See {@link QueueRule#onChange}. */
+  Registration onRuleChange(Runnable action) {
+    return queues.get(0).rule().onChange(action);
+  }
+
+  /** Uses a result of {@link #currentRule} for later positions. Returns whether it is a change. */
+  boolean adopt(QueueRule rule) {
+    Part queue = queues.get(0);
+    if (rule.permits() == queue.rule().permits()) {
+      return false;
+    }
+    queues.set(0, new Part(rule, queue.key()));
+    return true;
   }
 
   /** Reads the newest keys of each queue, before those of the contender exist. */

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
@@ -11,7 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Defines the key of a contender, and the older keys that it waits for. Pure.
+ * Defines the key of a contender, and the older keys that it waits for. Pure, except for {@link
+ * #current} and {@link #onChange}.
  *
  * <p>Contenders are ordered by the create revisions of their keys.
  */
@@ -66,6 +68,21 @@ public interface QueueRule {
   /** How many of the {@link #permits} the contender needs. It has a key for each. */
   default int permitsWanted() {
     return 1;
+  }
+
+  /** Returns this rule, or its successor if the number of {@link #permits} was changed. */
+  default QueueRule current() {
+    return this;
+  }
+
+  /** Runs an action, which must not block, whenever {@link #current} may have changed. */
+  default Registration onChange(Runnable action) {
+    return () -> {};
+  }
+
+  /** Returns the error for a contender that wants more permits than there are. */
+  default Optional<IllegalArgumentException> excess() {
+    return Optional.empty();
   }
 
   /** Returns a warning if a rival has another rule. */

@@ -1,11 +1,13 @@
 package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +37,42 @@ record QueuedKeys(List<ContenderKey> keys, long createRevision) {
   /** Writes the keys again, which wakes their watchers. */
   CompletableFuture<TxnResult> touch(Predicate<Throwable> shouldAbort) {
     return Retry.untilAnswered(client(), ifAllExist().then(writes())::commit, shouldAbort);
+  }
+
+  /**
+   * Stores the new value of the keys, which keep their place. The write is guarded by the revision
+   * of the last one, so an attempt that has timed out and arrives late cannot replace a newer
+   * value.
+   *
+   * @param writtenUpTo is a revision at or after the last known write to the keys
+   * @return such a revision for the next call
+   */
+  CompletableFuture<Long> rewrite(long writtenUpTo, Predicate<Throwable> shouldAbort) {
+    ContenderKey first = keys.get(0);
+    Txn rewrite =
+        ifAllExist()
+            .when(Compare.modRevision(first.key(), Relation.LESS, writtenUpTo + 1))
+            .then(writes())
+            .otherwise(Op.get(first.key()));
+    return Retry.untilAnswered(client(), rewrite::commit, shouldAbort)
+        .thenCompose(
+            result ->
+                wasOvertaken(result, writtenUpTo)
+                    ? rewrite(result.revision(), shouldAbort)
+                    : ParkingFuture.completedFuture(result.revision()));
+  }
+
+  /** Whether a rewrite has failed because another write has left an old value in the intact key. */
+  private boolean wasOvertaken(TxnResult result, long writtenUpTo) {
+    if (result.succeeded() || result.get(0).kvs().isEmpty()) {
+      return false;
+    }
+    ContenderKey first = keys.get(0);
+    KeyValue stored = result.get(0).kvs().get(0);
+    return stored.createRevision() == createRevision
+        && stored.lease().equals(first.session().leaseId())
+        && stored.modRevision() > writtenUpTo
+        && !stored.value().equals(first.value());
   }
 
   private List<Op> writes() {
