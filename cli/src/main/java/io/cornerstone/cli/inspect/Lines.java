@@ -88,12 +88,13 @@ final class Lines {
     List<RecipeKind> both = earlier.stream().filter(now::contains).toList();
     List<RecipeKind> kinds = both.isEmpty() ? now : both;
     int permits = kinds.get(0) == SEMAPHORE ? lines.permits().orElse(1) : 0;
+    List<Participant> participants = lines.participants(kinds, permits);
     return Optional.of(
         new Recipe.Line(
             id,
             kinds,
-            lines.participants(kinds, permits),
-            permits,
+            participants,
+            kinds.get(0) == SEMAPHORE ? permitsOfWaiters(participants).orElse(permits) : 0,
             keys.isComplete(),
             keys.revision()));
   }
@@ -164,6 +165,14 @@ final class Lines {
   /** While the contenders have different numbers, the highest one limits the holders. */
   private Optional<Integer> permits() {
     return firstKeys().stream().flatMap(kv -> permitsOf(kv).stream()).max(Integer::compare);
+  }
+
+  /** After a change at run time, the waiters have the new number, and the holders the old one. */
+  private static Optional<Integer> permitsOfWaiters(List<Participant> participants) {
+    return participants.stream()
+        .filter(one -> one.role() == Role.WAITER)
+        .flatMap(waiter -> permitsOf(waiter.key()).stream())
+        .max(Integer::compare);
   }
 
   private static Optional<Integer> permitsOf(KeyValue kv) {
