@@ -303,9 +303,11 @@ class SetPermitsSimulationTest {
 
           semaphore.setPermits(permits + 1);
           pair.world.advance(WAIT);
+          // One write, and one decision of up to two reads. A waiter decides a second time if the
+          // write of the waiter before it comes later.
           assertThat(pair.annasTap.calls)
               .filteredOn("commit"::equals)
-              .hasSizeBetween(2 * waiters, 4 * waiters);
+              .hasSizeBetween(2 * waiters, 5 * waiters);
         });
   }
 }
