@@ -86,6 +86,27 @@ class RequestLimitIT {
     }
   }
 
+  /** A busy producer always has a pending put, and would otherwise send each one alone for good. */
+  @ParameterizedTest
+  @CsvSource({"1, 60000", "2, 30000"})
+  void putsAfterLargeItemsShareFullBatchesAgain(int largeCount, int largeSize) {
+    TestClusterConfig config =
+        TestClusterConfig.DEFAULT.withMembers(1).withFlags("--max-request-bytes=50000");
+    try (TestCluster cluster = TestCluster.start(config);
+        Coordinator coordinator = Coordinator.of(cluster.newClient())) {
+      WorkQueue<String> queue = coordinator.queue("texts", Codec.UTF8).async();
+
+      List<CompletableFuture<Void>> puts =
+          IntStream.range(0, 400)
+              .mapToObj(i -> queue.put("x".repeat(i < largeCount ? largeSize : 1)))
+              .toList();
+
+      puts.stream().skip(largeCount).forEach(CompletableFuture::join);
+      long writes = coordinator.client().kv().get("any").join().header().revision();
+      assertThat(writes).isLessThan(100);
+    }
+  }
+
   private static ItemOptions optionsOf(long item, boolean hasKey) {
     return hasKey ? ItemOptions.DEFAULT.withDeduplicationKey("k" + item) : ItemOptions.DEFAULT;
   }
