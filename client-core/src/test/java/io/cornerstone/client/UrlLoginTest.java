@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,6 +112,16 @@ class UrlLoginTest {
       })
   void withoutLoginKeepsTheRest(String text, String expected) {
     assertThat(Endpoints.withoutLogin(text)).isEqualTo(expected);
+  }
+
+  /** A search that takes quadratic time needs minutes for each of these texts. */
+  @ParameterizedTest
+  @ValueSource(strings = {" ", ",", "/", ",("})
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aLongTextIsSearchedInLinearTime(String piece) {
+    String text = "http://" + piece.repeat(300_000);
+    assertThat(Endpoints.withoutLogin(text)).hasSameSizeAs(text);
+    assertThat(Endpoints.printable(text)).startsWith("http://");
   }
 
   @Test

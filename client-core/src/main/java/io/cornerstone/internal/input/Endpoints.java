@@ -28,14 +28,15 @@ public final class Endpoints {
   private static final String HOST = "(?:\\[[\\w:.%-]+]|[\\w.-]+)";
 
   /** The place in a text at which another URL with a scheme begins. */
-  private static final Pattern NEXT_URL = Pattern.compile("(?=[\\s,;]" + BEFORE_URL + SCHEME + ")");
+  private static final Pattern NEXT_URL =
+      Pattern.compile("(?=[\\s,;][(\\[\"']*+(?:[\\w.-]+=)?" + SCHEME + ")");
 
   /** The name of a socket file, in which an {@code @} is a character like any other. */
   private static final String SOCKET_FILE = "unixs?:/(?!/[^/:]*:.*@)";
 
   /** What precedes a login: a scheme with a name server, any scheme, or one that lacks a sign. */
   private static final String BEFORE_LOGIN =
-      "(?:dns|dns\\+https|srv)://" + HOST + "(?::\\d+)?/|[\\w+]+://+|https?:?/+";
+      "(?:dns|dns\\+https|srv)://" + HOST + "(?::\\d+)?/|[\\w+]+://++|https?:?/++";
 
   /** A login ends at the last {@code @}, since a password can contain any character. */
   private static final Pattern LOGIN =
@@ -201,7 +202,7 @@ public final class Endpoints {
     if (endpoint.startsWith("unix:///")) {
       return endpoint.replaceFirst("(?s)\\s.*", "...");
     }
-    final String masked = endpoint.replaceFirst("(?s)^([\\w+]+://+)?.*@", "$1...@");
+    final String masked = endpoint.replaceFirst("(?s)^([\\w+]+://++)?.*@", "$1...@");
     final Matcher harmless = HARMLESS.matcher(masked);
     return harmless.lookingAt() && harmless.end() < masked.length()
         ? harmless.group() + "..."
