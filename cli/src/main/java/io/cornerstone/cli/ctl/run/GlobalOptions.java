@@ -260,14 +260,19 @@ public final class GlobalOptions {
   }
 
   /**
-   * Returns an endpoint with its scheme; see {@link Server#withScheme}. Call {@link #config} first,
-   * since a variable can demand TLS.
+   * Returns an endpoint with its scheme; see {@link Server#withScheme}.
+   *
+   * @throws IllegalStateException before {@link #config} has read the variables, which can demand
+   *     TLS
    */
   public String withScheme(String endpoint) {
     return server().withScheme(endpoint);
   }
 
   private Server server() {
+    if (!hasReadVariables) {
+      throw new IllegalStateException("the scheme is not known before config has been called");
+    }
     boolean isPlain = insecureTransport && secretFile.isEmpty() && !variableDemandsTls;
     return new Server(cacert, cert, key, isPlain);
   }

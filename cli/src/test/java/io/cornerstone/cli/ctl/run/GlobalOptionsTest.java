@@ -37,6 +37,11 @@ class GlobalOptionsTest {
   }
 
   @Test
+  void theSchemeIsNotGuessedBeforeTheVariablesAreRead() {
+    assertThatThrownBy(() -> options.withScheme("a:1")).isInstanceOf(IllegalStateException.class);
+  }
+
+  @Test
   void skippingTheVerificationTurnsTlsOnWithOneWarning() {
     ClientConfig config = config(Map.of(SKIP_VERIFY, "true"), "--endpoints=a:1,http://b:2");
     assertThat(config.endpoints()).containsExactly("https://a:1", "http://b:2");
