@@ -166,6 +166,8 @@ class UrlLoginTest {
     "srv://u:p@a.test, srv:///a.test",
     "srv://u:p@s_1:53/a.test, srv://s_1:53/a.test",
     "srv://s_1:53/u:p@a.test, srv://s_1:53/a.test",
+    "srv://a.test#x@y, srv:///a.test",
+    "srv://[::1]:53/a.test?owner=x@y, srv://[::1]:53/a.test",
     "dns://u:p%2Fw@s:53/a, dns://s:53/a:2379"
   })
   void theTargetStays(String endpoint, String target) {

@@ -22,6 +22,8 @@ public final class Endpoints {
   private static final Pattern AUTHORITY =
       Pattern.compile("(?=[^:]*[A-Za-z_])(?!.*\\.\\.)(\\w[\\w.-]*)(?::(\\d{1,5}))?");
 
+  private static final Pattern USER_INFO = Pattern.compile("^(?!unix:/)([\\w+]+://+)?[^/?#]*@");
+
   /** What can precede a URL in a list or a message: separators, brackets, quotes and a name. */
   private static final String BEFORE_URL = "[\\s,;(\\[\"']*+(?:[\\w.-]+=)?";
 
@@ -50,6 +52,14 @@ public final class Endpoints {
           "(?s)(dns|dns\\+https|srv)://(?!.*://).*|unix:///.*|([\\w+]+://)?([^/?#]*@)?"
               + HOST
               + ":0*\\d{1,5}([/?#].*)?");
+
+  /** A host and a port, or a name to resolve, before an ignored rest that has an {@code @}. */
+  private static final Pattern BEFORE_IGNORED_AT =
+      Pattern.compile(
+          ("^((?:https?://)?%1$s:\\d++(?=[/?#])"
+                  + "|(?:dns|dns\\+https|srv)://(?:(?:%1$s(?::\\d+)?)?/)?(?:[^/?#]*@)?"
+                  + "%1$s(?::\\d+)?(?=[?#])).*@.*")
+              .formatted(HOST));
 
   /** An IPv4 address in brackets, unless that is the whole text, which is then a list. */
   private static final Pattern BRACKETED_IPV4 =
@@ -183,12 +193,32 @@ public final class Endpoints {
   }
 
   /**
-   * Removes {@code user:password@} before the host. The URL may be malformed, and the password may
+   * Removes {@code user:password@} from a URL to connect to. The host stays the same, since an
+   * {@code @} in the path, query or fragment ends no login. For messages, use {@link
+   * #withoutLogin}.
+   */
+  public static String withoutUserInfo(String url) {
+    return USER_INFO.matcher(url).replaceFirst("$1");
+  }
+
+  /**
+   * Returns an endpoint of the client in a form both to print and to connect to. A malformed one
+   * may keep its login, which the client's error then hides.
+   */
+  public static String target(String endpoint) {
+    final String bare = withoutIpv4Brackets(withoutUserInfo(endpoint));
+    final String used = BEFORE_IGNORED_AT.matcher(bare).replaceFirst("$1");
+    // In these forms, a login can follow the name server.
+    return used.matches("(dns|dns\\+https|srv)://.*") ? withoutLogin(used) : used;
+  }
+
+  /**
+   * Removes {@code user:password@} for a message. The URL may be malformed, and the password may
    * contain any character. In a list or a message, each URL that has a scheme loses its own login.
    *
    * <p>In doubt, this removes too much: {@code http://a:1/b@c} and {@code http://a:1,b@c} both
-   * become {@code http://c}, since {@code a} may be a user. Call it before a list is split at its
-   * commas.
+   * become {@code http://c}, since {@code a} may be a user. So never connect to the result; {@link
+   * #withoutUserInfo} is for that. Call it before a list is split at its commas.
    */
   public static String withoutLogin(String endpoint) {
     return NEXT_URL

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -22,10 +21,6 @@ import picocli.CommandLine.ScopeType;
 public final class GlobalOptions {
   private static final Duration PING_INTERVAL_MIN = Duration.ofSeconds(10);
   private static final String TOKEN_VARIABLE = "ETCDCTL_AUTH_JWT_TOKEN";
-
-  /** A host and a port, before a path that has an {@code @}. The client ignores that path. */
-  private static final Pattern AT_IN_PATH =
-      Pattern.compile("^((?:https?://)?[^/?#]*:\\d{1,5})[/?#].*@.*");
 
   @Option(
       names = "--endpoints",
@@ -181,11 +176,7 @@ public final class GlobalOptions {
     if (all.isEmpty()) {
       throw Failure.arguments("at least one endpoint is needed");
     }
-    return all.stream()
-        .map(endpoint -> AT_IN_PATH.matcher(endpoint).replaceFirst("$1"))
-        .map(Endpoints::withoutLogin)
-        .map(Endpoints::withoutIpv4Brackets)
-        .toList();
+    return all.stream().map(Endpoints::target).toList();
   }
 
   /** Returns the timeout of a request. */

@@ -82,14 +82,26 @@ class GlobalOptionsTest {
   @CsvSource({
     "https://[127.0.0.1]:2379, https://127.0.0.1:2379",
     "[127.0.0.1]:2379, 127.0.0.1:2379",
-    "https://anna:hu/s?h#@a:1, https://a:1",
     "anna:hu sh@a_b:1, a_b:1",
     "http://a:1/x@y:2, http://a:1",
+    "a:000001/x@y:2, a:000001",
+    "dns:///a:1?owner=x@y, dns:///a:1",
+    "srv://a.test#x@y, srv://a.test",
+    "srv://anna:hu#sh@a.test, srv://a.test",
     "dns://s:53/anna:hush@a:1, dns://s:53/a:1",
     "unix:///run/a@b, unix:///run/a@b"
   })
   void anEndpointLosesItsLoginAndBracketsButNotItsTarget(String given, String expected) {
     assertThat(config(Map.of(), "--endpoints=" + given).endpoints()).containsExactly(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"https://anna:hush/s?h#@a:1", "anna:x@hush/y@a:1", "a/hush@b:2"})
+  void aMalformedEndpointIsRefusedWithoutWhatMayBeAPassword(String given) {
+    assertThatThrownBy(() -> config(Map.of(), "--endpoints=" + given))
+        .isInstanceOf(Failure.class)
+        .hasMessageContaining("malformed endpoint")
+        .hasMessageNotContaining("hush");
   }
 
   @Test

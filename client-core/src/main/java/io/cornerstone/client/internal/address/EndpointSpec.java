@@ -144,13 +144,16 @@ public sealed interface EndpointSpec {
     if (domain == null || domain.isEmpty() || domain.contains("/")) {
       throw malformed(endpoint, "a domain is needed, as in srv://example.com");
     }
+    String server = path.isEmpty() ? null : uri.getAuthority();
+    String name = Endpoints.withoutLogin(domain);
+    // After a / ? or # in a password, the start of the login would count as a domain or a server.
+    boolean isDomain = !name.contains(":");
+    boolean isServer = server == null || server.matches("\\[.*]|[^:@]*|.*:\\d+");
     String bare = Endpoints.withoutLogin(uri.toString());
-    if (!bare.equals(uri.toString())) {
-      // After a / ? or # in a password, the start of the login would count as a domain or a server.
+    if (!(isDomain && isServer) && !bare.equals(uri.toString())) {
       return serviceName(endpoint, uri(bare));
     }
-    return new ServiceName(
-        server(path.isEmpty() ? null : uri.getAuthority()), Endpoints.withoutLogin(domain), false);
+    return new ServiceName(server(server), name, false);
   }
 
   private static NameServer server(@Nullable String authority) {
