@@ -166,7 +166,7 @@ final class Bootstrap {
     final Proxy proxy =
         settings
             .proxy()
-            .map(url -> URI.create(Endpoints.withoutLogin(url.toString())))
+            .map(url -> URI.create(Endpoints.withoutUserInfo(url.toString())))
             .map(
                 url ->
                     new InetSocketAddress(

@@ -74,7 +74,7 @@ public final class TcpProxy implements AutoCloseable {
 
   /** Like {@link #before(String, Router)}, on this loopback port; 0 for a free one. */
   public static TcpProxy before(String endpoint, int port, Router router) {
-    URI uri = URI.create(Endpoints.withoutLogin(endpoint));
+    URI uri = URI.create(Endpoints.withoutLogin(Endpoints.target(endpoint)));
     ServerSocket listener = bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     TcpProxy proxy =
         new TcpProxy(new InetSocketAddress(uri.getHost(), uri.getPort()), listener, router);

@@ -88,7 +88,7 @@ public final class V2Client {
   public static Optional<URI> parseUrl(String text) {
     try {
       String bare = Endpoints.clean(text);
-      URI server = new URI(Endpoints.withoutLogin(bare));
+      URI server = new URI(Endpoints.withoutUserInfo(bare));
       boolean isValid =
           bare.matches("https?://.*")
               && Endpoints.host(server) != null

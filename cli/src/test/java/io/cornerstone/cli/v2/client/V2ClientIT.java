@@ -24,6 +24,13 @@ class V2ClientIT {
   }
 
   @Test
+  void anAtSignAfterTheHostEndsNoLogin() {
+    for (String text : List.of("http://a/v2/keys/team@", "http://a:1/v2/keys/team@10:30:00")) {
+      assertThat(V2Client.parseUrl(text)).contains(URI.create(text));
+    }
+  }
+
+  @Test
   void logsInAtAHostWithAnUnderscore() throws IOException {
     URI url = V2Client.parseUrl(" HTTP://root:p%40w@etcd_1:2379/v2/keys").orElseThrow();
     List<String> seen = new CopyOnWriteArrayList<>();
