@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 record ClaimChain(
     QueueKeys layout, List<KeyValue> candidates, List<Bytes> slots, PutOptions attached) {
   /**
-   * The cluster adds up the operations along a chain, and allows 128. The enclosing transaction
-   * needs one per slot and one more, but at least three, the root one, and the claim at the end
-   * three.
+   * The operations that remain for the slots and the candidates, of the 128 that a cluster allows
+   * by default. The other six are three for the claim at the end of the chain, one for its root,
+   * and up to two that the enclosing transaction needs beyond one per slot.
    */
   private static final int OPS_MAX = 122;
 
@@ -44,7 +44,17 @@ record ClaimChain(
     }
   }
 
-  /** How many candidates fit into a chain. */
+  /**
+   * Returns how many candidates a chain may have. This method counts one operation for each slot in
+   * the enclosing transaction, and one for each candidate, and allows only whole blocks. That gives
+   * 121 candidates for one slot, two blocks for 32 slots, and a single block for 41 to 61 slots.
+   *
+   * <p>etcd would accept at least one block more. It counts each nested transaction as the longest
+   * of its three lists (conditions and both branches), and adds these up along each path. So the
+   * claims of the last block cost nothing beside the conditions that lead to them. For two blocks
+   * of 55, etcd counts 56 for the enclosing transaction, 1 for the root, 55 for the choice of the
+   * block and 3 for a claim, which is 115. Our count is 55 + 110 + 6 = 171.
+   */
   static int candidatesMax(int slots) {
     return slots * (OPS_MAX / slots - 1);
   }

@@ -9,22 +9,44 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How many items the next claim of a consumer takes, and how many more it names as a reserve
- * against rivals. Belongs to the executor of {@link Takers}.
+ * Decides how many items the next claim of a consumer takes, and how many more it names as a
+ * <i>reserve</i>. If rivals have taken the first items since the read, the same request takes those
+ * of the reserve; see {@link ClaimChain}. Belongs to the executor of {@link Takers}.
  *
- * <p>A <i>large</i> claim takes more than {@link Claims#BATCH_MAX} items, which leaves no room for
- * a reserve. So a consumer sends none while its reserve is above the minimum. It is only for timers
- * with a prefetch, whose payloads are bounded, and it ends for good if a limit refuses it.
+ * <p><b>The reserve</b> grows quickly when rivals are faster, and shrinks by one with each claim
+ * that gets its first candidate. {@link #adapt} has an example.
+ *
+ * <p><b>A large claim</b> takes more than {@link Claims#BATCH_MAX} items. It is only for timers
+ * with a prefetch, whose payloads are bounded. Above 40 items it has no reserve, because {@link
+ * ClaimChain#candidatesMax} counts the operations more cautiously than etcd does. etcd itself would
+ * accept 55 items with a reserve of 55. Without a reserve, a lost race can waste the whole request.
+ * So a consumer sends large claims only while its reserve is at the minimum, which means that it
+ * has met no rival lately. It gives them up for good if a limit refuses such a claim or its
+ * response.
  */
 final class ClaimSize {
-  /** Two large claims take the timers that one request has made ready. */
+  /**
+   * The most items of a large claim, which is 55. Two such claims take the timers that one request
+   * has made ready.
+   */
   static final int LARGE = ItemStateChange.TIMERS_MAX / 2;
 
+  /**
+   * Even a consumer that has met no rival names one more item, which costs only one more key to
+   * read.
+   */
   private static final int SPARE_MIN = 1;
+
+  /**
+   * Bounds the keys that each read returns for the reserve. A larger reserve would survive more
+   * rivals, but no chain has room for much more: it has at most 121 candidates.
+   */
   private static final int SPARE_MAX = 96;
 
   private final RequestLimit limit;
   private boolean allowsLarge;
+
+  /** The size of the reserve, in items. */
   private int spare = SPARE_MIN;
 
   ClaimSize(QueueSpec<?> spec) {
@@ -32,14 +54,15 @@ final class ClaimSize {
     this.allowsLarge = spec.layout().isOfTimers() && spec.options().prefetch() > 0;
   }
 
-  /** How many of the wanted items the next claim takes. */
+  /** Returns how many of the wanted items the next claim takes. */
   int count(int wanted) {
     int countMax = allowsLarge && spare == SPARE_MIN ? LARGE : Claims.BATCH_MAX;
-    int fitting = Math.max(1, limit.itemsMax() / 2); // Two blocks must fit.
+    // If the cluster has lower limits, half of the candidates that fit are kept for the reserve.
+    int fitting = Math.max(1, limit.itemsMax() / 2);
     return Math.min(wanted, Math.min(countMax, fitting));
   }
 
-  /** How many items other consumers are expected to take between a read and its claim. */
+  /** Returns how many items other consumers are expected to take between a read and its claim. */
   int spare() {
     return spare;
   }
@@ -49,13 +72,21 @@ final class ClaimSize {
     return limit.cut(candidates);
   }
 
-  /** Whether no longer chain fits into a transaction. */
+  /** Whether the chain is as long as our own count and the limits of the cluster allow. */
   boolean isFull(ClaimChain chain) {
     return chain.candidates().size()
         == Math.min(limit.itemsMax(), ClaimChain.candidatesMax(chain.slots().size()));
   }
 
-  /** Chains grow quickly with the competition, and shrink slowly. */
+  /**
+   * Shrinks the reserve by one, but keeps it at least twice as large as the number of candidates
+   * that the claim has lost before its first item. If the claim has won nothing, the rivals may
+   * have come much further, so its candidates count double.
+   *
+   * <p>For example, a claim that wins only its third candidate has lost two, and raises the reserve
+   * from 1 to 4. A claim that loses both of its two candidates raises it to 8. Seven claims without
+   * a loss then bring it back to 1.
+   */
   void adapt(ClaimChain chain, List<Won> won) {
     int lost =
         won.isEmpty()

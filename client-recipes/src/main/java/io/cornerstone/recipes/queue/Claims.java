@@ -45,20 +45,38 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The requests that take the first free items of a queue: read, move what is due, claim. Belongs to
- * the executor of {@link Takers}, which runs one attempt at a time.
+ * Takes the first free items of a queue. An attempt reads the front of the queue, makes due items
+ * ready and buries exhausted ones, and then claims the items that are free. Belongs to the executor
+ * of {@link Takers}, which runs one attempt at a time.
  *
  * <p>A claim counts the delivery in the key {@code ready} and creates a key for the delivery,
  * provided that {@code ready} has not changed since it was read. So only one of several concurrent
- * claims gets an item. Each claim also writes the key of this consumer, and has no effect if that
- * has changed. So a repeated or delayed claim does not take the next item of its chain.
+ * claims gets an item. Each claim also writes the key of this consumer, which is its <i>fence</i>,
+ * and has no effect if that key has changed. So a repeated or delayed claim does not take the next
+ * item of its chain.
  */
 final class Claims<T> {
-  /** The most items that one transaction takes, but see {@link ClaimSize}. */
+  /**
+   * The most items that one claim takes, except for the large claims of {@link ClaimSize}. With
+   * this size, {@link ClaimChain#candidatesMax} leaves room for a reserve of as many items again.
+   * That count is more cautious than etcd's, by which a large claim would have room for a reserve
+   * too.
+   */
   static final int BATCH_MAX = 32;
 
+  /**
+   * The longest pause after lost claims, as a multiple of the time of one attempt. A longer pause
+   * would let more rivals finish first, and could leave items waiting.
+   */
   private static final int PAUSE_ATTEMPTS_MAX = 3;
+
+  /** Bounds that pause, so that an attempt that was slow does not delay the next one as much. */
   private static final long PAUSE_NANOS_MAX = Duration.ofMillis(20).toNanos();
+
+  /**
+   * How long claims reuse a read; see {@link #untried}. A longer time would save reads, and delay a
+   * timer that has returned.
+   */
   private static final long UNTRIED_NANOS_MAX = Duration.ofSeconds(1).toNanos();
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
@@ -93,7 +111,7 @@ final class Claims<T> {
   /** How many claims in a row were lost although no longer chain fits into a transaction. */
   private int defeats;
 
-  /** The key of this consumer, and when it was written last. */
+  /** The key of this consumer, and the revision of its last write. */
   private record Fence(ContenderKey place, long modRevision) {}
 
   /**
@@ -147,6 +165,7 @@ final class Claims<T> {
     return last == null ? ParkingFuture.completedFuture(null) : last.place().abandon();
   }
 
+  /** One attempt to take items, from its first request until it reports a result. */
   private final class Attempt {
     private final Session session;
     private final Client client;
@@ -159,7 +178,9 @@ final class Claims<T> {
     private boolean hasPromoted;
     private boolean mustSweep;
     private boolean leavesBacklog;
-    private List<KeyValue> offered = List.of(); // All candidates, also those beyond the chain.
+
+    /** All candidates of the claim, also those that do not fit into its chain. */
+    private List<KeyValue> offered = List.of();
 
     Attempt(Session session, Demand demand, Consumer<ClaimResult<T>> onResult) {
       this.demand = demand;
@@ -204,6 +225,8 @@ final class Claims<T> {
     /** Makes the moves that nobody else has made, and reads the queue after them. */
     void read(List<ItemStateChange> moves) {
       readNanos = startNanos;
+      // Beside its own items, the consumer reads its reserve and the items that it leaves to
+      // others. It reads further timers for its next claims.
       int wanted =
           count
               + size.spare()
@@ -261,6 +284,7 @@ final class Claims<T> {
           layout.subject().name());
     }
 
+    /** Chooses what follows a read: another read, a claim, or the result that no item is free. */
     private void decide(Backlog backlog) {
       if (!hasWarned) {
         backlog.foreignKey().ifPresent(this::warnOfForeignKey);
@@ -299,6 +323,7 @@ final class Claims<T> {
       }
     }
 
+    /** Continues with the key of this consumer, and creates it first if this session has none. */
     private void withFence(Consumer<Fence> next) {
       if (fence != null && fence.place().session() == session) {
         next.accept(fence);
@@ -315,7 +340,10 @@ final class Claims<T> {
           failure -> owner.whenDone(place.abandon(), done -> fail(failure), this::fail));
     }
 
-    /** Another queue of this process may have taken the seats since the read. */
+    /**
+     * Claims the candidates that {@link Suspects} admits. Another queue of this process may have
+     * taken the seats for suspected items since the read.
+     */
     private void reserve(Fence own, List<KeyValue> candidates) {
       List<KeyValue> admitted = worker == null ? candidates : seats.reserve(candidates, worker);
       if (admitted.isEmpty()) {
@@ -393,8 +421,10 @@ final class Claims<T> {
     }
 
     /**
-     * Only two full batches fit into a chain, so of more consumers that read at the same time some
-     * lose. They pause for about as long as the others need, and do not repeat the collision.
+     * Pauses after a claim that has won nothing although its chain was full. By our count only two
+     * full batches fit into a chain, so a third consumer that reads at the same time loses. It
+     * pauses for about as long as the others need, so that they do not collide again. If an attempt
+     * takes 4 ms, the pauses after losses in a row are 4, 8, 12 and again 12 ms.
      */
     private void pauseIfCrowded(ClaimChain chain, List<Won> won, Runnable next) {
       boolean isFull = size.isFull(chain);
@@ -407,7 +437,10 @@ final class Claims<T> {
       owner.schedule(Duration.ofNanos(Math.min(PAUSE_NANOS_MAX, defeats * attemptNanos)), next);
     }
 
-    /** An attempt whose response was lost has changed the fence, or another client has. */
+    /**
+     * Finds the items of a claim whose fence had changed. Either an earlier attempt has succeeded
+     * and its response was lost, or another client has changed the fence.
+     */
     private void recover(
         Fence own,
         ClaimChain chain,
