@@ -8,13 +8,35 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Measures how long the work of this member waits for its log, its apply thread and the sync of its
- * store. It reads only counters, so it needs none of these threads. Raft thread only.
+ * Measures how long the work of this member has been waiting for its log, its apply thread and the
+ * sync of its store. {@link StallWatch} decides from these times whether the member is stalled.
+ * Only the raft thread uses this class.
+ *
+ * <p>Each kind of work has a counter of begun jobs and one of finished jobs. At each tick, a {@link
+ * WaitTimer} derives from them how long the oldest unfinished job has waited. This class reads only
+ * counters, so a thread that hangs cannot block it. It reports three main times:
+ *
+ * <ul>
+ *   <li>{@link #longestNanos} is the longest wait of any unfinished job. It decides whether the
+ *       member is stalled.
+ *   <li>{@link #delayNanos} counts only the waits that clients notice. It decides whether a stalled
+ *       member may withdraw.
+ *   <li>{@link #paceNanos} also counts waits that have ended recently. A stalled member asks the
+ *       other voters for this time, to find out whether they are faster.
+ * </ul>
+ *
+ * <p>Suppose that a deletion in the log has hung for 5 s, and an entry has waited behind it for 2
+ * s. The longest wait and the pace are then 5 s, and the delay is 2 s.
  */
 final class OwnWaits {
-  /** The sync of the store and the installation of a snapshot may take this many times longer. */
+  /**
+   * The sync of the store and the installation of a snapshot can take long on a healthy member. So
+   * their waits are divided by this factor: with a limit of 3 s, they are a stall only after 30 s.
+   * A higher factor would tolerate slower disks, and notice a hang later.
+   */
   static final int LONG_JOB_FACTOR = 10;
 
+  /** A wait for the log or the apply thread, and the time of the tick that has measured it. */
   private record Peak(long waitNanos, long atNanos) {}
 
   private final LogWriter writer;
@@ -26,10 +48,19 @@ final class OwnWaits {
   private final WaitTimer committed = new WaitTimer();
   private final WaitTimer applyTasks = new WaitTimer();
   private final WaitTimer storeSyncs = new WaitTimer();
-  private final Deque<Peak> peaks = new ArrayDeque<>(); // Within the window; descending.
+
+  /** The waits within the window that no later wait has reached. The first is the longest. */
+  private final Deque<Peak> peaks = new ArrayDeque<>();
+
+  /** The sum of the elapsed times of all ticks. */
   private long nowNanos;
+
+  /** The wait of the oldest unfinished step of the log that needs a sync. */
   private long logNanos;
+
+  /** The wait of the oldest entry that is appended and not yet applied. */
   private long entryNanos;
+
   private long applyNanos;
   private long storeNanos;
   private long stepsDone;
@@ -45,6 +76,7 @@ final class OwnWaits {
     this.windowNanos = windowNanos;
   }
 
+  /** Reads the counters, and advances all waits by the time since the last tick. */
   void tick(RaftStatus status, long elapsedNanos) {
     final long slowly = elapsedNanos / LONG_JOB_FACTOR;
     final long ofApply = apply.isReplacing() ? slowly : elapsedNanos;
@@ -65,6 +97,10 @@ final class OwnWaits {
     }
   }
 
+  /**
+   * Maintains the maximum over a sliding window. A wait is dropped when it is too old, or when a
+   * later wait is at least as long, since it can never be the maximum again.
+   */
   private void recordPeak(long waitNanos) {
     while (!peaks.isEmpty() && peaks.getLast().waitNanos() <= waitNanos) {
       peaks.removeLast();
@@ -77,45 +113,53 @@ final class OwnWaits {
     }
   }
 
-  /** The wait of the oldest unfinished work. */
+  /** Returns the wait of the oldest unfinished job, in which long jobs count with a tenth. */
   long longestNanos() {
     return Math.max(logNanos, Math.max(applyNanos, storeNanos));
   }
 
   /**
-   * The longest wait that clients notice. A sync of the store or a cut of the log does not count
-   * until an entry waits behind it.
+   * Returns the longest wait that clients notice. A sync of the store or a cut of the log does not
+   * count until an entry waits behind it.
    */
   long delayNanos() {
+    // The log delays clients only for as long as both a step of the log and an entry have waited.
     return Math.max(applyNanos, Math.min(logNanos, entryNanos));
   }
 
-  /** The wait of the oldest write to the log; 0 as soon as all have ended, also between ticks. */
+  /**
+   * Returns the wait of the oldest write to the log. It is 0 as soon as all writes have ended, also
+   * between two ticks.
+   */
   long logNanos() {
     return writer.syncStepsAdded() == writer.syncStepsDone() ? 0 : logNanos;
   }
 
-  /** The wait of the oldest committed entry or other task of the apply thread. */
+  /** Returns the wait of the oldest committed entry, or of another task of the apply thread. */
   long applyNanos() {
     return applyNanos;
   }
 
-  /** The time that the last finished write to the log took. */
+  /** Returns the time that the last finished write to the log took. */
   long lastWriteNanos() {
     return writer.lastBatchNanos();
   }
 
   /**
-   * The longest recent wait. A slow disk is still slow while it has nothing to do, so the last
-   * write counts for twice its own time. A member that still waits for the same entry after that is
-   * three times slower anyway.
+   * Returns the longest recent wait for the log or the apply thread.
+   *
+   * <p>A slow disk is still slow while it has nothing to do. So after its end, the last write
+   * counts for twice as long as it took. Suppose that this member and another one begin to write an
+   * entry together, and this member needs 4 s. It then reports at least 4 s until second 12. If the
+   * other member still waits by then, it really is three times slower, which is what {@link
+   * StallWatch} requires for a withdrawal.
    */
   long paceNanos() {
     final long last = nowNanos - lastWriteEndNanos <= 2 * lastWriteNanos() ? lastWriteNanos() : 0;
     return Math.max(last, peaks.isEmpty() ? 0 : peaks.getFirst().waitNanos());
   }
 
-  /** The reason for {@link #longestNanos}. */
+  /** Returns what the job of {@link #longestNanos} waits for. */
   Stall.Cause cause() {
     if (logNanos == longestNanos()) {
       return Stall.Cause.LOG;
