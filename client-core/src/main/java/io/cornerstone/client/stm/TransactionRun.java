@@ -32,6 +32,13 @@ import org.jspecify.annotations.Nullable;
  * #finish}.
  *
  * <p>One step runs at a time. Only {@link #close} may be called beside it.
+ *
+ * <p>Conflicting transactions of one client take {@link Turns}, so that they do not defeat each
+ * other again and again. The first attempt runs its body without a turn, and takes one only for its
+ * commit. If it would have to wait for that turn, it gives up without a request, unless it is the
+ * last attempt. A later attempt pauses, and then waits for its turn before the body runs. So if ten
+ * threads increment one key at once, one commits, and the other nine usually succeed one after the
+ * other in their second attempts.
  */
 final class TransactionRun<T> {
   private final Terms terms;
@@ -45,10 +52,19 @@ final class TransactionRun<T> {
   private long attemptBeganNanos;
 
   // The keys of the last commit's conditions, as keys of the whole store.
+
+  /**
+   * The keys in the conditions of the last attempt that was ready to commit. They are keys of the
+   * whole store, so that transactions in different namespaces find each other.
+   */
   private Set<KeyRange> checked = Set.of();
+
+  /** Those of the {@link #checked} keys that the attempt also writes. */
   private Set<KeyRange> changed = Set.of();
 
+  /** The latest turn, which may have ended. It is null until the transaction has had one. */
   private volatile Turns.@Nullable Turn turn;
+
   private volatile @Nullable CompletableFuture<TxnResult> sent;
   private volatile boolean isClosed;
 
@@ -108,12 +124,18 @@ final class TransactionRun<T> {
                     : conflict(plan.compares()));
   }
 
-  /** As {@link #finish}, for an attempt whose revision is gone. The next one has a new revision. */
+  /**
+   * Ends an attempt whose revision was compacted. It counts as a conflict, and the next attempt
+   * reads at a new revision.
+   */
   Optional<StmResult<T>> compacted() {
     return conflict(List.of());
   }
 
-  /** Completes when the next attempt may begin. */
+  /**
+   * Completes when the next attempt may begin, which is after a pause and the wait for a turn. A
+   * body that is too slow for a turn only pauses, since its turn would delay the others in vain.
+   */
   CompletableFuture<Void> nextTurn() {
     Turns.Turn last = turn;
     if (last != null && last.isTooShortFor(mailbox.environment().nanos() - attemptBeganNanos)) {

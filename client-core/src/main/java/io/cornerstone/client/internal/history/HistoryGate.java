@@ -16,19 +16,45 @@ import java.util.function.Consumer;
  * Compares a long-lived stream with the known history, and holds its messages back while the {@link
  * HistoryTracker} verifies a suspicion. Runs on the client loop.
  *
- * <p>A member does not change its history while it runs, so only the first header of a stream is
+ * <p>A stream can reconnect to a cluster that was restored from a backup meanwhile. Its users must
+ * not take the messages of that cluster for a continuation. Three kinds of header are suspicious:
+ *
+ * <ul>
+ *   <li>The header has another cluster id.
+ *   <li>Its revision is lower than one that the client saw before it opened the stream. The cluster
+ *       may have been restored, or the member may only lag. A linearizable read decides that.
+ *   <li>Its revision is far above the one at which the oldest user began. A restore may have raised
+ *       it, or the cluster may only be busy. The length of the Raft log decides that.
+ * </ul>
+ *
+ * <p>Suppose that the client has seen revision 500, and a new stream begins with 480. The gate
+ * holds the messages back. If the read returns 503, the member only lags, and the messages pass. If
+ * it returns 480 too, the history has changed, and the users of the stream end.
+ *
+ * <p>A member does not change its history while it runs, so only the first revision of a stream is
  * compared with what the client saw elsewhere. A member that lags therefore costs one read per
- * stream. If the verification gets no answer, the messages pass, and it is repeated.
+ * stream. If the verification gets no answer, the messages pass and it is repeated. Messages with
+ * another cluster id do not pass then; the stream is replaced instead.
  *
  * @param <P> the type of the messages
  */
 public final class HistoryGate<P extends MessageLite> {
-  /** Above this size the held messages pass, and the verification continues. */
+  /**
+   * Bounds the memory of the held messages. Above this size they pass, and the verification
+   * continues. A lower limit would more often deliver messages before their verdict.
+   */
   private static final long HELD_BYTES_MAX = 8 << 20;
 
-  /** No Raft log is too short for fewer revisions, so they are not worth a request. */
+  /**
+   * A growth of at most this many revisions is not worth a request. The check could only notice it
+   * in a Raft log of fewer than eight entries, since the log must be too short by half.
+   */
   private static final long REVISIONS_MIN = 16;
 
+  /**
+   * The pause before a verification without an answer is repeated. Messages pass unverified
+   * meanwhile, so it trades that time against requests to a member that does not answer.
+   */
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** The stream and its users. */
@@ -67,7 +93,10 @@ public final class HistoryGate<P extends MessageLite> {
   private long heldBytes;
   private Stream stream;
 
-  /** A revision from the time when the oldest user began; 0 if there is none. */
+  /**
+   * A revision from the time when the oldest user began, or 0 if none is known. The Raft log must
+   * be long enough for all revisions after it.
+   */
   private long since;
 
   /** Whether {@link #since} is final, because a header has arrived or a stream was lost. */
@@ -81,7 +110,9 @@ public final class HistoryGate<P extends MessageLite> {
     boolean hasOtherId;
     long lastRevision;
     Runnable verification = () -> {};
-    final long floor = tracker.current().revision(); // From before the stream was opened.
+
+    /** The highest revision that the client had seen before this stream was opened. */
+    final long floor = tracker.current().revision();
   }
 
   public HistoryGate(HistoryTracker tracker, Loop loop, Owner<P> owner) {
@@ -129,6 +160,7 @@ public final class HistoryGate<P extends MessageLite> {
     }
   }
 
+  /** Starts a verification if a header is suspicious, and otherwise notes its revision. */
   private void inspect(Stream from, ResponseHeader header) {
     if (header.getClusterId() == 0 || header.getRevision() == 0) {
       return;

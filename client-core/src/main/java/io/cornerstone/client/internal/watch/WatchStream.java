@@ -36,13 +36,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One stream of watchers: connects the multiplexer to the stream and to the handles of the users.
+ * One gRPC stream that carries many watchers. The {@link WatchMux} makes the decisions, and this
+ * class connects it to the stream, the timers and the {@linkplain WatcherHandle handles} of the
+ * users.
+ *
+ * <p>A response passes four stages. The {@link HistoryGate} holds it back if the cluster may have
+ * been restored. {@link WatchIds} translates its watch id. The multiplexer finds its watcher, and
+ * drops the events that were delivered before. The handle then queues the rest for the listener.
+ *
+ * <p>The stream is replaced if a create request gets no answer within the call timeout. After each
+ * loss or replacement, the multiplexer creates all watchers again where they had stopped.
  */
 final class WatchStream {
   private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
+
+  /**
+   * A revision that is too large causes a warning at each try, so the stream limits its warnings.
+   */
   private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Each try sends a large revision again, so it takes a late pause of the backoff. */
+  /**
+   * A watcher that finds no memory for a large revision pauses as a call does after this many
+   * failures. Each try sends that revision again, so the short first pauses of the backoff would
+   * waste traffic.
+   */
   private static final int POSTPONED_STEP = 6;
 
   private final Transport transport;
@@ -61,10 +78,16 @@ final class WatchStream {
   private ProgressRequests progress = new ProgressRequests(this::requestProgress);
   private Loop.Timer answerTimer = Loop.Timer.NONE;
   private boolean answerTimed;
+
+  /** How many watchers have ended for another reason than a close. */
   private long failed;
+
   private long nextWarningNanos;
   private @Nullable WatchEnd lastEnd;
-  private @Nullable String restartReason; // Set while the multiplexer requests another stream.
+
+  /** Is set when the multiplexer asks for another stream, until its call has returned. */
+  private @Nullable String restartReason;
+
   private boolean closed;
 
   WatchStream(Transport transport) {
