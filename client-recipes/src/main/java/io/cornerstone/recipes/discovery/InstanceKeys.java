@@ -33,17 +33,37 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the instances of a service from the keys of other recipes with the same or a longer name.
+ * Finds the instances of a service among the keys under its prefix. Other recipes with the same or
+ * a longer name have their keys there too.
  *
- * <p>Most of those show in their {@linkplain ServiceKeys names and values}. A candidate or the
- * holder of a lock with the same name looks like an instance, and only its {@linkplain Note note}
- * tells. So the notes of new keys are read before the keys are passed on. A key without a note is
- * an instance, and so is one whose note cannot be read at the moment. A key that replaces an
- * instance counts at once, until its note is read, so that a new session leaves no gap.
+ * <p>Most of those keys can be recognized by their {@linkplain ServiceKeys names and values}. But a
+ * candidate or the holder of a lock with the same name looks like an instance, and only its
+ * {@linkplain Note note} shows the difference. So a new key of that form is passed on only after
+ * its note was read. The rules favor reporting an instance over hiding one:
+ *
+ * <ul>
+ *   <li>A key without a note is an instance.
+ *   <li>A key whose note cannot be read counts as an instance until a later read succeeds. If the
+ *       user may not read notes, it counts for good.
+ *   <li>A key that replaces an instance counts at once, until its note is read. So an instance does
+ *       not vanish for a moment when it gets a new session.
+ * </ul>
+ *
+ * <p>A deleted instance is reported without waiting for a read.
  */
 final class InstanceKeys {
   private static final Logger LOG = LoggerFactory.getLogger(Service.class);
+
+  /**
+   * New instances are hidden during the read of their notes, so it gets a short timeout of its own.
+   * A shorter one would more often show the key of a lock as an instance.
+   */
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
+
+  /**
+   * The approximate pause before a failed read is repeated. No instance is hidden by that failure,
+   * so the pause can spare a cluster that is in trouble.
+   */
   private static final Duration READ_PAUSE = Duration.ofSeconds(5);
 
   private final Client client;
@@ -53,12 +73,20 @@ final class InstanceKeys {
   private final BooleanSupplier isClosed;
   private final SerialExecutor steps;
 
+  /** The final verdict for each key that has been judged. */
   private final Map<Version, Boolean> isInstance = new HashMap<>();
-  private final Set<Version> unread = new HashSet<>(); // Instances until a later read succeeds.
+
+  /** The keys that count as instances as long as they have no verdict. */
+  private final Set<Version> unread = new HashSet<>();
+
   private List<KeyValue> keys = List.of();
-  private long revision; // Of the keys.
-  private long
-      completeRevision; // Of the last report that has left out no key for lack of its note.
+
+  /** The revision at which the cluster had {@link #keys}. */
+  private long revision;
+
+  /** The revision of the last report that has left out no key for lack of its note. */
+  private long completeRevision;
+
   private boolean isReading;
   private boolean hasReported;
   private boolean mayReadNotes = true;
@@ -66,6 +94,7 @@ final class InstanceKeys {
   private boolean hasNamedCounter;
   private boolean hasNamedStranger;
 
+  /** Identifies a key. One that is deleted and created again is judged again. */
   private record Version(Bytes key, long createRevision) {
     Version(KeyValue kv) {
       this(kv.key(), kv.createRevision());
@@ -133,7 +162,8 @@ final class InstanceKeys {
 
   /** Judges the new keys whose notes need not be read, or may not be. */
   private void judgeWithoutRead() {
-    Map<Bytes, Note> notes = notesAmong(keys); // Of recipes with longer names.
+    // The notes of recipes with longer names lie under the prefix themselves.
+    Map<Bytes, Note> notes = notesAmong(keys);
     for (KeyValue kv : keys) {
       if (!isInstance.containsKey(new Version(kv)) && !(mayReadNotes && layout.hasOwnName(kv))) {
         isInstance.put(new Version(kv), judge(kv, notes));
@@ -142,8 +172,9 @@ final class InstanceKeys {
   }
 
   /**
-   * A successor was created by the transaction that deleted an instance. After a gap in the events
-   * that revision is unknown, and only an equal description shows the successor.
+   * Lets the keys that replace instances count at once. Such a successor was created by the
+   * transaction that deleted an instance. After a gap in the events that revision is unknown, and
+   * only an equal description shows the successor.
    */
   private void admitSuccessors(List<KeyValue> next, Set<Version> present, Set<Long> deletions) {
     Set<Bytes> gone =
@@ -162,7 +193,7 @@ final class InstanceKeys {
     return isInstance.getOrDefault(new Version(kv), unread.contains(new Version(kv)));
   }
 
-  /** Returns whether a read is under way. */
+  /** Reads the notes of the keys without a verdict. Returns whether a read is under way. */
   @CanIgnoreReturnValue
   private boolean readUnknown() {
     List<KeyValue> unknown =
@@ -267,7 +298,11 @@ final class InstanceKeys {
     return true;
   }
 
-  /** An ephemeral key, a barrier or a setting cannot be told from what another tool registers. */
+  /**
+   * Whether a key deserves a warning, because it has neither the name that we give an instance nor
+   * an address. It may be an ephemeral key, a barrier or a setting, but another tool could also
+   * have registered it.
+   */
   private boolean isDoubtful(KeyValue kv) {
     return !layout.hasOwnName(kv) && !ServiceKeys.isLikeCounter(kv) && !ServiceKeys.hasAddress(kv);
   }

@@ -26,10 +26,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes the messages of a topic to one subscriber. It is a chain of phases, each a watcher or a
- * read. The current phase is the only owner of the state, which is its {@link Position}; its last
- * act is to start the next phase or to report the end, and {@link #close} only cancels it. The
- * subscriber runs in the calls of the watcher, so a slow one holds the watcher back.
+ * Passes the messages of a topic to one subscriber. A topic is one key, and each put of it is a
+ * message, so a subscription is a watcher of that key.
+ *
+ * <p>If the revisions that the watcher needs are compacted, the subscription reads the key. It
+ * continues only if the key shows that no message is lost. Suppose that its last message had the
+ * version 7. If the key still has that version, nothing was published. With version 8, the key
+ * holds the only new message, which is then delivered. With version 9, a message is lost, and the
+ * subscription ends. It also ends if the cluster was restored, since the version then proves
+ * nothing.
+ *
+ * <p>A subscription is a chain of phases, each a watcher or a read. The current phase is the only
+ * owner of the state, which is its {@link Position}. Its last act is to start the next phase or to
+ * report the end, and {@link #close} only cancels it. The subscriber runs in the calls of the
+ * watcher, so a slow one holds the watcher back.
  */
 final class Subscription<T> implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(Topic.class);
@@ -59,7 +69,9 @@ final class Subscription<T> implements Registration {
   }
 
   private void watch(Events events) {
-    Slot watcher = new Slot(); // First: the watcher may start the next phase at once.
+    // The slot is registered before the watcher starts, since that may start the next phase at
+    // once.
+    Slot watcher = new Slot();
     phase.put(watcher);
     WatchListener listener = new WatchRetry(client, events, () -> watchAgain(events));
     watcher.put(client.watch().key(key).from(events.position.next()).listen(listener)::close);
@@ -119,7 +131,12 @@ final class Subscription<T> implements Registration {
         });
   }
 
-  /** A log entry creates at most one revision, so a much shorter log shows a raised revision. */
+  /**
+   * Finds out whether the compaction comes from a restore. It does if the revision has gone back. A
+   * restore can also raise the revision, and begins a new Raft log. An entry of the log creates at
+   * most one revision, so a growth by 1,000,000 with a log of 50 entries shows a restore too. The
+   * factor of two is a margin, since the revision and the log are not read at the same instant.
+   */
   private CompletableFuture<Boolean> isRestored(WatchEnd.Compacted compacted, long revision) {
     long growth = revision - compacted.nextRevision();
     return client
@@ -174,8 +191,15 @@ final class Subscription<T> implements Registration {
 
   private final class Events implements WatchListener {
     private Position position;
-    private boolean wasLive; // The watcher ran until a connection was lost.
-    private boolean wasRefused; // Since the last message.
+
+    /** Whether the watcher ran until a connection was lost. */
+    private boolean wasLive;
+
+    /**
+     * Whether the cluster has had no room for the watcher since the last message. It limits the
+     * warnings.
+     */
+    private boolean wasRefused;
 
     Events(Position position) {
       this.position = position;

@@ -30,24 +30,51 @@ import java.util.stream.Stream;
  * The front of a queue at one revision, and the decision of a consumer which items to take or move.
  * Pure.
  *
- * <p>The items before the {@link Cursor} are only counted. If there are as many of them as there
- * are deliveries for them, none is free. Otherwise the consumer reads from the start.
+ * <p>An item keeps its key under {@code ready} while it is taken. It is free if no delivery under
+ * {@code taken} names it. To read all items in progress for each take would be slow, so the read
+ * begins at a {@link Cursor} behind them, and only counts the keys before it. If there are as many
+ * of these items as there are deliveries for them, none is free. Otherwise this backlog is not
+ * {@linkplain #isReliable reliable}, and the consumer reads again from the start.
+ *
+ * <p>Suppose that the cluster counts 100 deliveries and 98 items before the cursor, and the read
+ * shows 2 deliveries of items from the cursor on. That leaves 98 deliveries for 98 items, so all
+ * are taken. If one of them returns, only 97 deliveries are left for them, which shows a free item.
+ *
+ * <p>In a long queue the read also has an end, since etcd walks over a whole range whatever the
+ * limit. The id of an item contains the revision of its put, so the <i>width</i> of the range is a
+ * number of revisions; see {@link #width}.
  */
 final class Backlog {
-  /** Fewer deliveries than this are cheaper to read than to skip. */
+  /**
+   * With fewer deliveries than this, the next read begins at the start. They are cheaper to read
+   * than to skip, which needs two counts in each request.
+   */
   private static final int SKIP_MIN = 16;
 
+  /**
+   * Keeps the doubling of the width from overflowing. No real backlog spans this many revisions.
+   */
   private static final long WIDTH_MAX = 1L << 40;
 
   private final QueueSpec<?> spec;
   private final QueueKeys layout;
   private final Cursor cursor;
   private final long revision;
+
+  /** The keys under {@code ready} that were read from the cursor on, including foreign keys. */
   private final GetResult ready;
+
+  /** The deliveries that are newer than {@link Cursor#since}. */
   private final List<KeyValue> recent;
+
   private final List<KeyValue> later;
+
+  /** The number of all deliveries. */
   private final long takenCount;
+
+  /** The number of keys under {@code ready} from the floor up to the cursor. */
   private final long countBefore;
+
   private final Set<Bytes> taken;
   private final List<Bytes> recentItems; // The ready key for each of the recent deliveries.
   private final List<KeyValue> items; // The ready keys that were read, without foreign ones.
@@ -93,6 +120,7 @@ final class Backlog {
     return Codec.DECIMAL.decode(kv.value());
   }
 
+  /** Returns the recent deliveries of the items whose keys are this one or later. */
   private Stream<KeyValue> deliveriesFrom(Bytes key) {
     return IntStream.range(0, recent.size())
         .filter(i -> recentItems.get(i).compareTo(key) >= 0)
@@ -112,14 +140,19 @@ final class Backlog {
     return !free.isEmpty() && isHeldBack(free.get(0));
   }
 
-  /** Whether the cursor hides nothing. */
+  /**
+   * Whether it is certain that no free item lies before the cursor, and that the items which look
+   * free really are.
+   */
   boolean isReliable() {
     return isReliable;
   }
 
   /**
-   * A claim writes the item and its delivery at one revision, so the delivery of an item that
-   * changed after {@link Cursor#since} is among those that were read.
+   * Compares the counts, as the comment of the class explains. An item could also look free because
+   * its delivery is too old to be among the recent ones. That cannot be if it was never delivered,
+   * or has changed after {@link Cursor#since}: a claim writes the item and its delivery at one
+   * revision.
    */
   private boolean hidesNothing() {
     return cursor.isAtStart()
@@ -128,7 +161,7 @@ final class Backlog {
             && free().allMatch(kv -> deliveries(kv) == 0 || kv.modRevision() > cursor.since()));
   }
 
-  /** A key that was read as an item, and is none. */
+  /** Returns a key that lies among the items that were read, and is no item. */
   Optional<Bytes> foreignKey() {
     return ready.kvs().size() == items.size() && later.isEmpty()
         ? Optional.empty()
@@ -234,10 +267,12 @@ final class Backlog {
         new EmptyRead(revision, List.of(), false, EmptyRead.NEVER, heldBack, 0));
   }
 
-  /** Where the next read begins and ends, for a consumer that needs {@code count} items. */
+  /** Returns where the next read begins and ends, for a consumer that needs {@code count} items. */
   Cursor next(int count) {
     Bytes start = cursor.floor();
-    int passed = 2 * heldBack.size(); // The doubling gets past many such items in a few reads.
+    // The limit of the next read grows by twice the items that are held back. So a few reads get
+    // past many such items.
+    int passed = 2 * heldBack.size();
     if (!isReliable()) {
       return new Cursor(
           start,
@@ -255,7 +290,9 @@ final class Backlog {
     long since = from.equals(start) ? 0 : oldestDelivery(from) - 1;
     int available = free.size() - heldBack.size();
     boolean isLong = ready.more() || (cursor.until() != null && available >= count);
-    if (!isLong || available == 0) { // An end would hide the keys to be skipped.
+    // The next read gets no end if the queue is short. It also gets none if no item was available,
+    // since an end would hide the keys that it has to get past.
+    if (!isLong || available == 0) {
       long width = isRangeUsedUp() ? wider() : cursor.width();
       return new Cursor(start, from, null, width, since, (int) skipped, skipsLater(count));
     }
@@ -268,7 +305,12 @@ final class Backlog {
     return Math.min(WIDTH_MAX, 2 * cursor.width());
   }
 
-  /** Aims at a range with some hundred items. */
+  /**
+   * Returns the width for the next read. It aims at 128 to 512 keys in the range beyond those that
+   * a read returns. With fewer keys the range is soon used up, which costs another read. With more,
+   * the server walks over them in vain. For example, a width of 64 becomes 128 if only 50 keys were
+   * left over, and 32 if 600 were left over in a range with an end.
+   */
   private long width() {
     long beyond = ready.count() - ready.kvs().size();
     if (beyond < 128) {
@@ -279,7 +321,10 @@ final class Backlog {
         : cursor.width();
   }
 
-  /** Stops at foreign keys and at deliveries without an item, which would falsify the counts. */
+  /**
+   * Returns the key behind the taken items at the beginning of this read. It does not move past
+   * foreign keys or deliveries without an item, which would falsify the counts.
+   */
   private Bytes afterTakenItems() {
     List<KeyValue> passed =
         IntStream.range(0, items.size())
@@ -296,7 +341,10 @@ final class Backlog {
     return deliveries == passed.size() ? next : cursor.from();
   }
 
-  /** The first revision at which an item from this key on was delivered, or can be. */
+  /**
+   * Returns the oldest revision that the next read must cover to see all deliveries of the items
+   * from this key on. A free item that was delivered before counts too; see {@link #hidesNothing}.
+   */
   private long oldestDelivery(Bytes from) {
     return Stream.concat(deliveriesFrom(from), free().filter(kv -> deliveries(kv) > 0))
         .mapToLong(KeyValue::modRevision)

@@ -37,6 +37,15 @@ import org.jspecify.annotations.Nullable;
  * SETTLING  answered                        SETTLED; an ack that finds the item lost: OPEN
  *           refused                         OPEN, for another attempt
  * </pre>
+ *
+ * <p>The first call wins. A later acknowledgement shares the outcome of an earlier one, and fails
+ * after any other end. A later attempt to give the item back waits for the first call, and acts
+ * only if that fails.
+ *
+ * <p>Each transaction is guarded by the key of the delivery. If the response to an acknowledgement
+ * is lost, the repeated request finds that key gone. It then also reads the payload. If that still
+ * exists, the item was lost and not acknowledged. If it is gone too, a write with the lease proves
+ * that the session has lasted, so the acknowledgement was this worker's own.
  */
 final class DeliveryEnd {
   private final TakenItem<?> item;
@@ -56,7 +65,10 @@ final class DeliveryEnd {
   /** Set by the first call that ends the delivery, so that it counts before its step has run. */
   private volatile boolean isEnding;
 
-  /** Of an acknowledgement that has failed but may have been applied, for its repetition. */
+  /**
+   * The failure of an earlier acknowledgement that may have been applied. If the user repeats the
+   * acknowledgement, it must allow for that.
+   */
   private @Nullable IndeterminateException ackDoubt;
 
   private enum State {
@@ -111,7 +123,10 @@ final class DeliveryEnd {
     steps.execute(() -> settlement = settlement == null ? new Settlement(Kind.ACK) : settlement);
   }
 
-  /** The results of a handler keep a transaction, and so a revision, of their own. */
+  /**
+   * Acknowledges the item. An acknowledgement with results of the handler never shares its request,
+   * so that these results get a revision of their own.
+   */
   CompletableFuture<Void> ack(List<Op> results) {
     List<Op> ops = Stream.concat(results.stream(), item.ackOps().stream()).toList();
     Settlement next = new Settlement(Kind.ACK);
@@ -200,7 +215,10 @@ final class DeliveryEnd {
     return next.done().copy();
   }
 
-  /** Runs one of two steps; the second gets the settlement that has been made or is under way. */
+  /**
+   * Runs {@code start} in a step if the delivery is open. Otherwise it runs {@code otherwise} with
+   * the settlement that has been made or is under way.
+   */
   private void begin(Settlement next, Runnable start, Consumer<Settlement> otherwise) {
     isEnding = true;
     steps.execute(
@@ -289,7 +307,10 @@ final class DeliveryEnd {
     }
   }
 
-  /** The guard also fails if an earlier attempt was successful and its response was lost. */
+  /**
+   * Interprets the answer to a settlement. The guard fails if the item was lost, but also if an
+   * earlier attempt has succeeded and its response was lost.
+   */
   private void answered(
       TxnResult answer, @Nullable IndeterminateException latest, Settlement next) {
     IndeterminateException doubt = latest == null && next.kind() == Kind.ACK ? ackDoubt : latest;

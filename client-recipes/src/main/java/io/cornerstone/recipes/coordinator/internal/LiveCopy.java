@@ -18,8 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A service or a configuration in memory, with its listeners. When the cluster refuses the
- * asynchronous recipe, this object keeps the last value and opens the recipe again.
+ * A service or a configuration in memory, with its listeners. An asynchronous recipe follows the
+ * keys, and this class keeps a value available while that recipe cannot:
+ *
+ * <ul>
+ *   <li>When the cluster refuses the recipe, this object keeps the last value, and opens the recipe
+ *       again after a pause. The listeners stay, and are called only for values that differ.
+ *   <li>When a name is looked up again, the new copy shows the value of the earlier one until it
+ *       has read the keys itself. So a lookup during an outage still has a value.
+ * </ul>
  *
  * @param <V> the asynchronous recipe
  * @param <T> its value
@@ -27,7 +34,10 @@ import org.slf4j.LoggerFactory;
 public final class LiveCopy<V, T> implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(LiveCopy.class);
 
-  /** While a copy is read again, its callers wait this long for it, and then use the old one. */
+  /**
+   * While a copy is read again, its callers wait this long for it, and then use the old one. A
+   * longer time would return an old value less often, and block callers longer in an outage.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private final Client client;
@@ -37,15 +47,31 @@ public final class LiveCopy<V, T> implements Registration {
   private final Refusals refusals;
   private final Deadline patience;
   private final ChangeListeners<T> changes;
-  private final ChangeListeners<T> readings; // Also gets a value that equals the previous one.
-  private final Slot attempt = new Slot(); // The newest recipe, or the pause before the next one.
+
+  /**
+   * Gets each value that is read, whereas {@link #changes} gets only those that differ from the
+   * last.
+   */
+  private final ChangeListeners<T> readings;
+
+  /** Holds the newest recipe, or the pause before the next one. */
+  private final Slot attempt = new Slot();
+
   private final CompletableFuture<Void> answered = new ParkingFuture<>();
   private final CompletableFuture<Void> read = new ParkingFuture<>();
 
-  private volatile V recipe; // The last one that was read, or else the first.
+  /** The last recipe that has read its keys. Until one has, it is the first that was opened. */
+  private volatile V recipe;
+
   private volatile boolean isClosed;
-  private volatile V shown; // The same, or at first that of the earlier copy.
-  private volatile @Nullable T value; // Null until this or an earlier copy has read its keys.
+
+  /**
+   * The same as {@link #recipe}, except that it can be the earlier copy's until the keys are read.
+   */
+  private volatile V shown;
+
+  /** The last value. It is null until this or an earlier copy has read its keys. */
+  private volatile @Nullable T value;
 
   /** The operations of one kind of recipe. None of them blocks. */
   public interface Source<V, T> {
@@ -229,7 +255,11 @@ public final class LiveCopy<V, T> implements Registration {
       report(next);
     }
 
-    /** The recipe does not report an empty service, or what it has read before the listener. */
+    /**
+     * Runs when the recipe has read its keys. It reports the first value if the listener has had
+     * none, since the recipe reports neither an empty service nor what it has read before the
+     * listener was added.
+     */
     private void ready(T first) {
       if (!hasValue) {
         changed(first);

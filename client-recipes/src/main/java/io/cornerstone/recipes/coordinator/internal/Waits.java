@@ -24,13 +24,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The waits of a coordinator's callers: for results and for sessions. Closing ends them, and so
- * does an outage during the shutdown of the application.
+ * Blocks the callers of a coordinator while they wait for results and for sessions. There are three
+ * kinds of wait:
+ *
+ * <ul>
+ *   <li>{@link #get} and {@link #getTimed} wait for a call that the closing of the coordinator lets
+ *       finish.
+ *   <li>{@code await} and {@link #session()} wait for something that may never come, such as a
+ *       lock. The closing ends them.
+ *   <li>{@link #settleWrite} and {@link #settleRead} wait a limited time for something that
+ *       continues in the background. They return normally when that time is over, so an application
+ *       can start during an outage.
+ * </ul>
+ *
+ * <p>During the shutdown of the application, the first two kinds also end if the cluster does not
+ * answer; see {@link OutageCheck}.
  */
 public final class Waits {
   private static final Logger LOG = LoggerFactory.getLogger(Waits.class);
 
-  /** How often a wait for a session checks that the client is still open. */
+  /**
+   * How often a wait for a session checks that the client is still open. It bounds how late the
+   * caller learns of a close, and the check sends no request.
+   */
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
   private final Client client;
@@ -38,6 +54,8 @@ public final class Waits {
   private final Lifecycle lifecycle;
   private final QuotaCheck quota;
   private final OutageCheck outages;
+
+  /** Ends one call timeout after the coordinator was created; see {@link #settleWrite}. */
   private final Deadline firstContact;
 
   /**

@@ -32,9 +32,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one member of a double barrier does between entering and leaving.
  *
- * <p>Only a member that may be the last one reads the others. If they are complete it leaves a
- * mark, and all others wait for that mark. A mark from before the own entry is a remainder of an
- * earlier round.
+ * <p>A member enters by creating its key, and counts the other keys in the same request. Only a
+ * member that may be the last one then reads them. If all members are there, it writes a key that
+ * is called the <i>mark</i>, for which the others wait. They could not wait for a number of keys,
+ * since a fast member may leave before a slow one has seen that number. A mark that is older than a
+ * member's key is left over from an earlier round, and does not count.
+ *
+ * <p>With three members, the first two count fewer than two other keys, and wait. The third counts
+ * two, reads the keys and writes the mark. To leave, each member deletes its key, waits for the
+ * {@link Stragglers}, and then deletes the mark of this round if that still exists.
  *
  * <pre>
  * ENTERING            the request for the key has ended  GATHERING
@@ -62,12 +68,20 @@ public final class Round {
   private final CompletableFuture<Void> entered = new ParkingFuture<>();
   private final CompletableFuture<Void> left = new ParkingFuture<>();
 
-  /** Completes once the key of an entry that failed is gone: a member counts once. */
+  /**
+   * Completes when the key of a failed entry is gone. The next round of this member waits for that,
+   * so that the member is not counted twice.
+   */
   private final CompletableFuture<Void> reverted = new ParkingFuture<>();
 
   private State state = State.ENTERING;
-  private boolean mustLeave; // Once no request can create the key any longer.
+
+  /** Whether {@link #leave} was called. The key is deleted as soon as no request can create it. */
+  private boolean mustLeave;
+
+  /** The create revision of this member's key. */
   private long createdAt;
+
   private long markedAt; // The revision of the mark that says that all have entered.
   private Registration markWait = () -> {};
 
@@ -132,7 +146,10 @@ public final class Round {
         });
   }
 
-  /** The key is not deleted earlier, since the request may still create it. */
+  /**
+   * Runs when the request that creates the key has ended. Only now may the key be deleted, since
+   * the request could otherwise create it afterwards.
+   */
   private void requestEnded() {
     state = State.GATHERING;
     revertIfFailed();
@@ -191,6 +208,10 @@ public final class Round {
     whileGathering(seen, done -> putMark());
   }
 
+  /**
+   * Writes the mark, unless this member's key is gone or the mark of this round exists. In those
+   * cases it reads the mark, so the member learns its revision either way.
+   */
   private void putMark() {
     Txn put =
         client
@@ -230,7 +251,8 @@ public final class Round {
     steps.execute(
         () -> {
           mustLeave = true;
-          if (state != State.ENTERING) { // Else the user has completed the entry.
+          // The state is still ENTERING only if the user has completed the entry's future.
+          if (state != State.ENTERING) {
             removeKey();
           }
         });
@@ -242,7 +264,10 @@ public final class Round {
     steps.whenDone(deleteKey(), existed -> awaitStragglers(), this::failLeave);
   }
 
-  /** A key that stayed would count as a member in all later rounds. */
+  /**
+   * Deletes the key, and goes on trying after a refusal. A key that stayed would count as a member
+   * in all later rounds.
+   */
   private CompletableFuture<Boolean> deleteKey() {
     return place
         .remove()

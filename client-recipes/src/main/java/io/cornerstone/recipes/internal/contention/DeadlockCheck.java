@@ -28,21 +28,50 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds out when a request for several names must give way. Runs on the steps of its {@link
- * Contender}.
+ * Finds out when a request for several names must <i>give way</i>, which means that it deletes its
+ * keys and queues again. Runs on the steps of its {@link Contender}.
  *
- * <p>A request that heads the queue of b while it waits for a blocks a holder of a that asks for b.
- * So while it heads only some of its queues and others wait behind it, it follows their {@link
- * WaitNote}s, and gives way if they lead to a name that it waits for. It also gives way if its
- * holders stand still, since not every waiter writes a note. It polls with growing pauses, since
- * one read covers all names, and each watch only one.
+ * <p>Suppose that a thread holds the lock a. A request for a and b then waits for a, and already
+ * heads the queue of b. If the thread now asks for b, it waits behind the request, and neither can
+ * go on.
+ *
+ * <p>So while a request heads only some of its queues, it polls who waits behind it there. If it
+ * blocks a waiter, it gives way in two cases:
+ *
+ * <ul>
+ *   <li>The {@link WaitNote}s show a cycle. A note names the locks that a waiter holds. In the
+ *       example, the thread's note leads from b to a, which the request waits for.
+ *   <li>The holders that it waits for have not changed for {@link #STALL_NANOS_FIRST}. This
+ *       <i>stall</i> ends the cycles through waiters that write no note.
+ * </ul>
+ *
+ * <p>It polls, because one read covers all names, whereas each name would need a watcher of its
+ * own.
  */
 final class DeadlockCheck implements Registration {
+  /**
+   * The first pause between two polls, which then doubles. It is short, so that a deadlock at the
+   * start of a wait ends within milliseconds.
+   */
   private static final long PAUSE_NANOS_FIRST = Duration.ofMillis(4).toNanos();
+
+  /**
+   * The longest pause. It trades the reads during a long wait against the time until a late
+   * deadlock is found.
+   */
   private static final long PAUSE_NANOS_MAX = Duration.ofSeconds(1).toNanos();
+
+  /**
+   * Bounds the keys that a poll reads from each queue. If a queue that the request heads has more,
+   * the request assumes that it blocks one of their owners.
+   */
   private static final int WAITERS_READ_MAX = 16;
 
-  /** A hold of two seconds, and its hand-over. */
+  /**
+   * The time after which unchanged holders count as a stall. It allows for a hold of two seconds
+   * and its hand-over. A long hold looks like a stall too, so the time doubles whenever the request
+   * has given way for it: 2.1 s, 4.2 s, 8.4 s. The request thus keeps its place in the end.
+   */
   private static final long STALL_NANOS_FIRST = Duration.ofMillis(2_100).toNanos();
 
   private final Session session;
@@ -57,9 +86,14 @@ final class DeadlockCheck implements Registration {
   private State state = State.NEW;
   private long pauseNanos = PAUSE_NANOS_FIRST;
   private boolean blocksRequest; // Another request for several names may wait behind this one.
-  private List<String> notedNames = List.of(); // In the own note.
+
+  /** The names that the note of this request lists as held. */
+  private List<String> notedNames = List.of();
+
   private List<KeyValue> lastHolders = List.of();
-  private long stalledAtNanos; // When the last holders were first seen.
+
+  /** The time at which {@link #lastHolders} were first seen. */
+  private long stalledAtNanos;
 
   private enum State {
     NEW,
@@ -113,6 +147,9 @@ final class DeadlockCheck implements Registration {
     whenRead(session.client().txn().then(reads).commit(), this::onWaiters);
   }
 
+  /**
+   * Reads the holders and the notes if this request may block a waiter, and otherwise polls again.
+   */
   private void onWaiters(TxnResult read) {
     List<KeyValue> waiters = new ArrayList<>();
     List<GetResult> blockedQueues = new ArrayList<>();
@@ -136,10 +173,14 @@ final class DeadlockCheck implements Registration {
     }
   }
 
+  /**
+   * Whether a queue has a key of a request. All keys of a request have the same create revision.
+   */
   private static boolean hasKeyOf(KeyValue request, GetResult queue) {
     return queue.kvs().stream().anyMatch(kv -> kv.createRevision() == request.createRevision());
   }
 
+  /** Reads the oldest key of each queue in which this request still waits. */
   private CompletableFuture<List<KeyValue>> readHeads() {
     CompletableFuture<Stream<KeyValue>> heads = ParkingFuture.completedFuture(Stream.empty());
     for (String name : names(queue -> !queue.hasRoom())) {
@@ -156,6 +197,7 @@ final class DeadlockCheck implements Registration {
         .toList();
   }
 
+  /** Gives way if the notes show a cycle, and otherwise checks for a stall. */
   private void decide(List<KeyValue> heads, Map<String, List<WaitNote>> notes) {
     List<String> headed = names(QueuePosition::hasRoom);
     Set<String> stuck = new HashSet<>();
@@ -177,7 +219,10 @@ final class DeadlockCheck implements Registration {
     onHolders(heads.stream().filter(head -> !waiting.contains(head.createRevision())).toList());
   }
 
-  /** Adds a lock, and all locks that are not released before their holders have got it. */
+  /**
+   * Adds a lock that cannot be had before this request has ended. The locks that its waiters hold
+   * are then stuck too, since they are not released before those waiters have got it.
+   */
   private static void addStuck(String name, Map<String, List<WaitNote>> notes, Set<String> stuck) {
     if (stuck.add(name)) {
       for (WaitNote note : notes.getOrDefault(name, List.of())) {
@@ -186,7 +231,10 @@ final class DeadlockCheck implements Registration {
     }
   }
 
-  /** There are no holders if the request waits only for other requests, which check their own. */
+  /**
+   * Gives way if the holders have been the same for too long. The list is empty if the request
+   * waits only for other requests, which check their own holders.
+   */
   private void onHolders(List<KeyValue> holders) {
     long now = Environment.of(session.client()).nanos();
     if (holders.isEmpty() || !holders.equals(lastHolders)) {

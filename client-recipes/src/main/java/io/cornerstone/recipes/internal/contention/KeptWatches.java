@@ -26,31 +26,53 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watchers of the waiters of one process. Waiters with the same scope share one, and it
- * outlasts them for a moment, so a process that contends again and again creates none. It also
- * remembers its last events, which cover the time between the read of a waiter and its
- * subscription.
+ * Shares watchers among the waiters of one process, and keeps them between two waits. Thread-safe.
  *
- * <p>A watcher starts at the current revision, for the reason that {@link KeyWatch} gives.
- * Thread-safe.
+ * <p>Waiters with the same {@link Scope} share one watcher. It stays open for a moment after the
+ * last of them has left, so a process that contends again and again creates no new ones.
+ *
+ * <p>A watcher starts at the current revision, for the reason that {@link KeyWatch} gives. It also
+ * remembers its last events, and gives them to each new subscriber. {@link Update#after} tells from
+ * which revision on the events are complete. Suppose that a waiter has read its queue at revision
+ * 100. If {@code after} is 90, the events cover all that has happened since the read. If it is 105,
+ * some may be missing, and the waiter has to read again.
  */
 final class KeptWatches {
-  /** A process that contends less often pays little for new watchers. */
+  /**
+   * How long a watcher stays open without a subscriber. A process that contends less often than
+   * this pays little for new watchers.
+   */
   private static final Duration IDLE = Duration.ofMillis(250);
 
-  /** A watcher without subscribers ends after so many messages, which cost as much as a new one. */
+  /**
+   * A watcher without subscribers ends after more than this many messages. By then they have cost
+   * as much as a new watcher would.
+   */
   private static final int UNUSED_MESSAGES_MAX = 4;
 
-  /** While so many watchers have no subscriber, each other one ends with its last subscription. */
+  /**
+   * Bounds the watchers without subscribers, for a process that uses many names. At the limit, a
+   * watcher ends with its last subscription.
+   */
   private static final int IDLE_MAX = 64;
 
+  /**
+   * How many events a watcher remembers for later subscribers. They only have to cover the moment
+   * between a read and the subscription. If they do not, that costs one more read.
+   */
   private static final int RECENT_EVENTS_MAX = 16;
+
+  /**
+   * Bounds the memory for a subscriber that is slow to take its events. Older events are dropped,
+   * and the subscriber sees the gap in {@link Update#after}.
+   */
   private static final int UNTAKEN_EVENTS_MAX = 1_000;
 
   /**
-   * The events of a watcher. Deletions are always among them.
+   * Selects the events of a watcher. Deletions are always among them.
    *
-   * @param session a later one may live in a restored cluster, where old revisions mean nothing
+   * @param session keeps the watchers of two sessions apart. A later session may live in a restored
+   *     cluster, where old revisions mean nothing
    */
   record Scope(Session session, KeyRange range, boolean hasPuts, boolean hasPrevKvs) {}
 
@@ -144,7 +166,7 @@ final class KeptWatches {
     }
   }
 
-  /** The newest events. */
+  /** A bounded list of events, which drops the oldest when it is full. */
   private static final class Backlog {
     final Deque<WatchEvent> events = new ArrayDeque<>();
     final int sizeMax;
@@ -162,13 +184,17 @@ final class KeptWatches {
     }
   }
 
+  /** One watcher with its subscriptions. */
   private final class Kept implements QuickListener {
     final Client client;
     final Scope scope;
     final Slot watcher = new Slot();
     final Set<Subscription> subscriptions = new LinkedHashSet<>();
     final Backlog recent = new Backlog(RECENT_EVENTS_MAX);
+
+    /** The revision at which a server has accepted the watcher. It is 0 until then. */
     long startedAt;
+
     @Nullable WatchEnd end;
     volatile boolean isRemoved; // It gets no further subscriptions.
     long idleSinceNanos;

@@ -26,38 +26,59 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a contender is admitted, and otherwise which rivals it waits for. Reads the older
- * rivals in pages, newest first, until the decision is possible. A small page is enough if the
- * number of all keys under the prefix leaves room. Pure.
+ * Decides whether a contender is admitted, and otherwise which rivals it waits for. Pure.
  *
- * <p>Pages have no values, and on etcd 3.7 no leases either. A key that has the name of a rival and
- * shows no lease is therefore in doubt, and is read in full if the decision depends on it. Among
- * much data, a {@link ContenderSearch} replaces the further pages.
+ * <p>A rival is a key that is older than those of the contender, and that the {@link QueueRule}
+ * counts. Each rival stands for one permit. The contender is admitted if the rivals leave as many
+ * permits as it wants. With 5 permits, a contender that wants 2 is admitted behind at most 3
+ * rivals. A lock has one permit, so any rival blocks it.
+ *
+ * <p>This class reads the rivals in pages, newest first, and stops as soon as it can decide. If the
+ * number of all keys under the prefix leaves room, the first page is enough.
+ *
+ * <p>Pages have no values unless the rule needs them, and on etcd 3.7 they then have no leases
+ * either. A key that has the name of a rival and shows no lease is therefore <i>in doubt</i>: it
+ * may be data. A <i>check</i> reads such keys in full if the decision depends on them. If the
+ * prefix has much data, a {@link ContenderSearch} replaces the further pages.
  */
 final class Predecessors {
   /**
-   * The minimum size of the first page. One key is sufficient if there are only contenders under
-   * the prefix.
+   * The size of the first page, which each acquisition reads, so it is small. One key would do for
+   * a lock if the prefix had only contenders. The others save a second request if it has a little
+   * data.
    */
   private static final int PAGE_FIRST = 8;
 
-  /** The size of the following pages. */
+  /**
+   * The usual least size of the following pages. The server scans the whole prefix for each page,
+   * so a few large pages cost less than many small ones.
+   */
   private static final int PAGE_NEXT = 1_000;
 
-  /** How many keys one transaction reads in full, at most. Servers allow 128 by default. */
+  /**
+   * The most keys that one check reads. Each needs a condition and a read, and servers allow 128 of
+   * each by default.
+   */
   private static final int CHECKS_MAX = 64;
 
-  /** So many free permits are unlikely to be taken within one request. */
+  /**
+   * Room is ample if this many permits are free beyond those that the contender wants. Others are
+   * unlikely to take them all within one request.
+   */
   private static final int ROOM_AMPLE = 16;
 
-  /** How many keys one contender watches, at most. */
+  /**
+   * The most keys that one contender watches one by one. Each costs a watcher, so a contender that
+   * would need more watches all deletions in the queue.
+   */
   private static final int WATCHES_MAX = 16;
 
   /** A watch of one key costs about as many messages as this number of events. */
   private static final int EVENTS_PER_WATCH = 4;
 
   /**
-   * Behind at most so many rivals of a lock, their events cost less than a read and a new watcher.
+   * A waiter for a lock follows all deletions if it has at most this many rivals. Their events cost
+   * less than another read and a new watcher.
    */
   private static final int NEAR = 8;
 
@@ -65,12 +86,20 @@ final class Predecessors {
   private final @Nullable Bytes ownKey;
   private final int room; // The contender is admitted behind at most this many rivals.
   private final Map<Bytes, KeyValue> found = new LinkedHashMap<>(); // Newest first.
-  private Map<Bytes, KeyValue> foundBefore = Map.of(); // By the previous reading of the queue.
+
+  /** The rivals that the previous reading of the queue has found. */
+  private Map<Bytes, KeyValue> foundBefore = Map.of();
+
   private long readAt; // The revision of the first page; 0 before it.
   private int ownKeys; // How many keys of the contender the first page counts.
-  private long otherKeys; // All others under the prefix at the first page, of any age and kind.
 
-  /** The possible rivals of the last page that are not in {@link #found}. The first is in doubt. */
+  /** How many other keys the first page has counted under the prefix, of any age and kind. */
+  private long otherKeys;
+
+  /**
+   * The possible rivals of the last page that are not in {@link #found}. The first is in doubt,
+   * unless enough rivals are found already.
+   */
   private final Deque<KeyValue> candidates = new ArrayDeque<>();
 
   private boolean hasOtherValues; // A page has shown a key without the value of the rule.
@@ -122,6 +151,8 @@ final class Predecessors {
       }
       return search == null ? txn.then(requireNonNull(nextPage)) : txn.then(search.next());
     }
+    // The first check reads only as many keys as are wanted. If they turn out to be data, each
+    // further check reads eight times as many.
     checks = Math.min(CHECKS_MAX, Math.max(wanted() - found.size(), 8 * checks));
     List<Bytes> keys = candidates.stream().limit(checks).map(KeyValue::key).toList();
     return txn.when(
@@ -147,8 +178,9 @@ final class Predecessors {
   }
 
   /**
-   * As {@link #needed}, but for a lock all rivals if they are so few that no further read is
-   * necessary, and otherwise enough for {@link #rivalToWatch}.
+   * Returns how many rivals to collect, which can be more than {@link #needed}. A waiter for a lock
+   * wants all of them if they are few and need no further page. Otherwise it wants two, for {@link
+   * #rivalToWatch}.
    */
   private int wanted() {
     if (!isExclusive()) {
@@ -275,7 +307,7 @@ final class Predecessors {
     return rule.isIdentifiedByValue() && otherKeys <= 2L * rule.permits() && !hasOtherValues;
   }
 
-  /** Whether the rivals that are known leave room. Right after the decision: all rivals do. */
+  /** Whether the known rivals leave room. Once {@link #isDecided} is true, this is the decision. */
   boolean areFewEnough() {
     return found.size() <= room;
   }
@@ -321,8 +353,8 @@ final class Predecessors {
   }
 
   /**
-   * For how many revisions the {@link #keysToWatch} are unlikely to change: each rival before them
-   * needs one to leave.
+   * Returns for how many revisions the {@link #keysToWatch} are unlikely to change. The rivals
+   * before them usually leave first, and each needs a revision for that.
    */
   long calmRevisions() {
     return rule.permits() == 1 ? found.size() - (looksAhead() ? 2 : 1) + candidates.size() : 0;
@@ -350,7 +382,10 @@ final class Predecessors {
     if (isBehindWaiter && isOfSameProcess.test(rivals.get(0))) {
       return rivals.subList(0, 1); // It waits, and writes its key again when it is admitted.
     }
-    int watches = room + 1; // Of any so many rivals, one has to leave.
+    // The contender is blocked as long as more than `room` rivals exist, so one of any room + 1
+    // rivals has to leave. With 3 permits, a contender for one of them watches the 3 nearest
+    // rivals.
+    int watches = room + 1;
     boolean isFar =
         !areAllKnown()
             && otherKeys - room > (long) EVENTS_PER_WATCH * watches

@@ -58,11 +58,24 @@ import org.slf4j.LoggerFactory;
  */
 final class QueuePosition {
   private static final Logger LOG = LoggerFactory.getLogger(QueuePosition.class);
+
+  /**
+   * The server scans all keys under the name for each request. From this many keys of other data
+   * on, that is worth a warning. A lower value would warn of names that cost little.
+   */
   private static final int DATA_KEYS_TO_WARN = 1_000;
 
-  /** The delay of a read that an event is likely to save. */
+  /**
+   * If the watcher has started a few revisions after the read, the watched keys have probably not
+   * changed in between. The read that makes sure is delayed by this time, since an event is likely
+   * to cause a read anyway. If they have changed, the contender is this much late.
+   */
   private static final Duration RECHECK_PAUSE = Duration.ofMillis(200);
 
+  /**
+   * After this time, the watch includes puts. Shorter waits thus get no further events, and a rival
+   * that has lost its lease by a put blocks the contender for about this long.
+   */
   private static final Duration LONG_WAIT = Duration.ofSeconds(5);
 
   /** Called in a step, and never after {@link #close}. Each method may close the position. */
@@ -99,14 +112,23 @@ final class QueuePosition {
   private final ContenderKey own;
   private final long createRevision;
   private final Owner owner;
-  private final Map<Scope, Subscription> watches = new LinkedHashMap<>(); // They outlast a read.
+
+  /** The open subscriptions. They stay open during a read, so that no event is missed. */
+  private final Map<Scope, Subscription> watches = new LinkedHashMap<>();
 
   private State state = State.READING;
   private Predecessors predecessors;
   private @Nullable PredecessorCount count; // If present, it replaces the predecessors.
-  private boolean mayCount = true; // Until a count has met a key that may be no rival.
-  private boolean isNear; // It watches all deletions.
-  private boolean hasMovedUp; // It has come near from far.
+
+  /** Becomes false when a count has met a key that may be no rival. */
+  private boolean mayCount = true;
+
+  /** Whether this position watches all deletions in the queue, and not single keys. */
+  private boolean isNear;
+
+  /** Whether this position was far from the front at first, and has moved near since. */
+  private boolean hasMovedUp;
+
   private @Nullable Registration postponedRead;
   private @Nullable Registration longWaitTimer;
   private boolean isLongWait;
@@ -362,7 +384,9 @@ final class QueuePosition {
     }
   }
 
+  /** Handles an update of the single keys that a position far from the front watches. */
   private void applyChanges(Update update) {
+    // The watcher cannot tell what has happened in this many revisions after the read.
     long missed = update.after() - readAt();
     boolean isChanged =
         update.events().stream().anyMatch(change -> change.modRevision() > readAt());
@@ -375,7 +399,10 @@ final class QueuePosition {
     }
   }
 
-  /** The watcher starts before the read, so that no second read has to cover a gap. */
+  /**
+   * Changes from far to near. The watcher starts before the read, so that no second read has to
+   * cover a gap.
+   */
   private void moveUp() {
     hasMovedUp = true;
     endLongWait();
@@ -383,6 +410,10 @@ final class QueuePosition {
     recheck();
   }
 
+  /**
+   * Handles an update near the front, by removing the rivals that have left. It reads again if
+   * events are missing, if its own key is affected, or if the room that it finds is not certain.
+   */
   private void applyDepartures(Update update) {
     boolean isUncertain = update.after() > readAt(); // Events in between are missing.
     for (WatchEvent event : update.events()) {

@@ -20,25 +20,46 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State that recipe objects need only while they are in use: watchers, keys of a producer, requests
- * that callers share. Objects with the same key share it. It is closed after an idle time and
- * opened again at the next use, so an object needs no close, and a name that is no longer used
- * takes no memory. Thread-safe.
+ * Keeps the state that recipe objects need only while they are in use, such as watchers, the key of
+ * a producer, or requests that callers share. Thread-safe.
+ *
+ * <p>Each recipe object has a {@link Handle}, and handles with the same key share one state. The
+ * state is closed after an idle time, and opened again at the next use. So an object needs no
+ * close, and a name that is no longer used takes no memory.
+ *
+ * <p>For example, a state that is used once is closed 10 s later. If the same object uses it again
+ * after a minute, it is opened again, and then stays for 10 idle minutes.
+ *
+ * <p>A limited number of {@linkplain Handle#adopt adopted} states stay open even when they are
+ * idle. These are copies of services and configurations, which must be current at their next use.
  */
 public final class SharedStates {
+  /**
+   * The idle time of a state at first. A longer time would reopen fewer states, and keep more
+   * memory and watchers for names that are used only once.
+   */
   private static final Duration IDLE = Duration.ofSeconds(10);
 
-  /** An object that is used again after its state was closed is kept in a field. */
+  /**
+   * The idle time of a state that an object has opened again. The application evidently keeps that
+   * object, for example in a field, so further uses are likely.
+   */
   private static final Duration IDLE_IF_KEPT = Duration.ofMinutes(10);
 
-  /** The total weight of the {@linkplain Handle#adopt adopted} states that are never idle. */
+  /**
+   * Bounds the total weight of the adopted states that stay open when idle. A copy weighs 256 plus
+   * the length of its name, so somewhat more than 200 copies with usual names fit.
+   */
   private static final int PERMANENT_WEIGHT_MAX = 1 << 16;
 
   private final Environment environment;
   private final Object lock =
       new Object(); // Guards these collections, the entries and the handles.
   private final Map<Object, Entry<?>> byKey = new HashMap<>();
-  private final Set<Entry<?>> open = new LinkedHashSet<>(); // Also those that were replaced.
+
+  /** All open states, including those that another one has replaced in {@link #byKey}. */
+  private final Set<Entry<?>> open = new LinkedHashSet<>();
+
   private int permanentWeight;
   private boolean hasTimers = true;
   private volatile boolean isClosed;
@@ -104,7 +125,7 @@ public final class SharedStates {
     return ParkingFuture.allOf(all.stream().map(Entry::close).toArray(CompletableFuture<?>[]::new));
   }
 
-  /** For the end of the keeper: a timer would keep a closed client in memory. */
+  /** Runs when the keeper has ended. A timer would keep a closed client in memory. */
   private void stopTimers() {
     synchronized (lock) {
       hasTimers = false;
@@ -244,7 +265,12 @@ public final class SharedStates {
     volatile boolean isOpen = true;
     volatile long usedNanos = environment.nanos();
     int users;
-    int weight; // Positive for a state that is never idle.
+
+    /**
+     * The share of {@link #PERMANENT_WEIGHT_MAX}. A state with a positive weight is not closed as
+     * idle.
+     */
+    int weight;
 
     @Nullable Registration timer;
 
@@ -269,7 +295,10 @@ public final class SharedStates {
       }
     }
 
-    /** A use leaves a running timer alone, which then finds that time is left. */
+    /**
+     * Starts the idle timer if nothing keeps the state open. A use does not cancel a running timer.
+     * That timer finds that time is left when it fires, and starts again.
+     */
     void startTimer() {
       if (timer == null && users == 0 && weight == 0 && isOpen && hasTimers) {
         timer =

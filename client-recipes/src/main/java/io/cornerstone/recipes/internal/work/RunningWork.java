@@ -26,9 +26,20 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The work of the user that runs in one coordinator. Closing waits for it and interrupts it. */
+/**
+ * Tracks the work of the user that runs in one coordinator, so that closing can wait for it and
+ * interrupt it. Thread-safe.
+ *
+ * <p>Work on a thread is an {@link Activity}, and work without a thread of its own is a future.
+ * Closing does not wait for an activity that cannot end meanwhile. That is one on the closing
+ * thread itself, one whose thread has died or has called {@code System.exit}, and a lock that a
+ * task of a thread pool has taken and never unlocked.
+ */
 public final class RunningWork {
-  /** A wait checks at this interval whether a thread has died or has called {@code System.exit}. */
+  /**
+   * No event tells that a thread has died or has called {@code System.exit}. So a wait checks that
+   * at this interval, which bounds the delay that such a thread adds to a shutdown.
+   */
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   private final Client client;
@@ -37,7 +48,11 @@ public final class RunningWork {
   private final ReentrantLock lock = new ReentrantLock();
 
   private final ListMultimap<Thread, Activity> byThread = LinkedListMultimap.create();
+
+  /** The futures that closing waits for. */
   private final Set<CompletableFuture<?>> expected = ConcurrentHashMap.newKeySet();
+
+  /** The titles of those expected futures that stand for work under a lock. */
   private final Map<CompletableFuture<?>, String> withoutThread = new ConcurrentHashMap<>();
 
   public RunningWork(Client client) {

@@ -34,17 +34,30 @@ import java.util.function.Supplier;
  * <p>A process reserves one span for many callers, and the next one when that is used up. The spans
  * of waiting processes lie in the future, in the order of their reservations. While permits are
  * saved up, a busy process doubles its spans, so that slow requests do not limit the rate.
+ *
+ * <p>For example, at 100 permits a second the interval is 10 ms. Suppose that other processes have
+ * reserved the next second, and eight callers of this process want one permit each. The process
+ * reserves the 50 ms after that second, which is one {@linkplain #TURN_NANOS turn}, and grants five
+ * permits, one at the end of each interval. It then reserves a span for the other three. With a
+ * burst of 20, no second has more than 20 + 100 + 10 grants, of which the 10 are for the lateness.
  */
 public final class Limiter {
   /**
-   * How late a response or a timer may be. A reserved permit that is older than this is dropped.
+   * How late a response or a timer may be. A reserved permit is dropped when it is older than the
+   * time of a burst plus this. A longer time would drop fewer permits, and allow larger peaks.
    */
   private static final long LATENESS_NANOS = Duration.ofMillis(100).toNanos();
 
-  /** The longest turn of a process while others may wait, unless its first caller needs more. */
+  /**
+   * The longest turn of a process while others may wait, unless its first caller needs more. Longer
+   * turns would need fewer requests, and make the other processes wait longer.
+   */
   private static final long TURN_NANOS = Duration.ofMillis(50).toNanos();
 
-  /** The longest span of saved permits that a busy process takes beyond what its callers ask. */
+  /**
+   * The longest span of saved permits that a busy process takes beyond what its callers ask. Such
+   * permits save requests, but are lost to the other processes if no caller comes.
+   */
   private static final long AHEAD_NANOS = Duration.ofMillis(250).toNanos();
 
   /**
@@ -54,7 +67,16 @@ public final class Limiter {
    */
   private static final long HORIZON_NANOS = Duration.ofSeconds(5).toNanos();
 
+  /**
+   * The horizon grows by a twentieth of the time that the first caller has waited: from 5 s to 8 s
+   * in a minute. A faster growth would favor old callers more, and risk more permits.
+   */
   private static final int HORIZON_GROWTH_DIVISOR = 20;
+
+  /**
+   * While its span is beyond the horizon, a process plans again at least this often. It then
+   * notices if the key was deleted, which frees the permits.
+   */
   private static final long SLEEP_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
   private final Client client;
@@ -66,14 +88,25 @@ public final class Limiter {
   private final Slot timer = new Slot();
 
   private Rate rate;
-  private long stockFromNanos; // [from, until) is reserved and not yet granted.
+
+  /**
+   * The <i>stock</i> is the time that is reserved and not yet granted. It begins here, and ends
+   * before {@link #stockUntilNanos}.
+   */
+  private long stockFromNanos;
+
   private long stockUntilNanos;
   private Set<Waiter> covered = Set.of(); // The waiters whom the last span was reserved for.
   private long usedNanos; // The granted part of the last span; 0 after an idle time.
   private long lastGrantNanos;
   private boolean isReserving;
-  private long plannedEndNanos =
-      Long.MAX_VALUE; // The first planned end of a span that is not reserved yet.
+
+  /**
+   * The end that was first planned for a span that is not reserved yet; see {@link
+   * #dueForReserving}.
+   */
+  private long plannedEndNanos = Long.MAX_VALUE;
+
   private long permitsWanted; // The sum over all waiters.
   private volatile boolean hasWaiters; // The retries read it outside of the steps.
 
@@ -186,6 +219,10 @@ public final class Limiter {
     return (double) permits * rate.intervalNanos() + (start - now) > patience;
   }
 
+  /**
+   * Grants the permits that are due, in the order of the calls. Then waits for the next one, or
+   * reserves a span if the stock is too small for the first waiter.
+   */
   private void serve() {
     long now = clock.now();
     stockFromNanos = Math.max(stockFromNanos, now - rate.burstNanos() - LATENESS_NANOS);
@@ -252,10 +289,12 @@ public final class Limiter {
       return;
     }
     long end = start + permits * rate.intervalNanos();
+    // This is the time by which the span still lies beyond the horizon.
     long early = dueForReserving(start, end, now) - now - horizonNanos();
     if (end <= free) {
       serve(); // The stock was too small only for a caller that has been refused.
     } else if (early <= 0) {
+      // A busy process takes twice what it has used of its last span, but only from saved permits.
       long ahead =
           Math.min(Math.min(2 * usedNanos, AHEAD_NANOS), now - start) / rate.intervalNanos();
       send(reservations.bid(now, Math.max(permits, ahead) * rate.intervalNanos() - (free - start)));
@@ -263,7 +302,8 @@ public final class Limiter {
       reserve(now);
     } else {
       plannedEndNanos = Math.min(end, plannedEndNanos);
-      long pause = early - early / (HORIZON_GROWTH_DIVISOR + 1); // The horizon grows meanwhile.
+      // The horizon grows by a twentieth of the pause, so 20/21 of the time are enough.
+      long pause = early - early / (HORIZON_GROWTH_DIVISOR + 1);
       serveAfter(Math.min(pause, SLEEP_NANOS_MAX));
     }
   }

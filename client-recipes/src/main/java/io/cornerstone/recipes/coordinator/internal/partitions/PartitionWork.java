@@ -23,14 +23,29 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the code of the user for each partition that this instance owns, and again when it has ended
  * while the partition is still owned. Thread-safe.
+ *
+ * <p>A pause precedes each further run. It doubles while runs fail, from about 1 s to 30 s. It
+ * starts at 1 s again after a run that has not failed, or has lasted longer than the longest pause.
  */
 public final class PartitionWork {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionWork.class);
 
+  /**
+   * The shortest pause between two runs. It keeps a task that ends at once from running in a tight
+   * loop.
+   */
   private static final Duration PAUSE_FIRST = Duration.ofSeconds(1);
+
+  /**
+   * The longest pause between two runs. It trades the load of a task that keeps failing against the
+   * time for which a partition rests after the cause is gone.
+   */
   private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 
-  /** A run that lasts longer than this before it fails is taken to have worked for a while. */
+  /**
+   * A run that lasts this long before it fails is taken to have worked for a while. Without this
+   * limit, one failure after a day would show the partition as failing for another day.
+   */
   private static final Duration SLOW_FAILURE_MAX = Duration.ofMinutes(5);
 
   private final Lifecycle lifecycle;
@@ -117,6 +132,7 @@ public final class PartitionWork {
 
     void next() {
       closing.put(() -> {});
+      // Work that starts now would soon be interrupted, so the runs check again after a moment.
       if (!partition.isSafe()) {
         pause(Duration.ofMillis(100));
         return;
@@ -145,7 +161,9 @@ public final class PartitionWork {
 
     /**
      * Reports a failure. The partition has recovered only when its next run has lasted longer than
-     * this one. A task that fails slowly would otherwise seem to recover each time.
+     * this one, by {@link #PAUSE_MAX}. A task that fails slowly would otherwise seem to recover
+     * each time. So after a run that fails after two minutes, the next one must last two and a
+     * half. After a run of at least {@link #SLOW_FAILURE_MAX}, 30 s are enough.
      */
     private void report(Throwable failure, Duration lasted, Duration pause) {
       Duration trial = lasted.compareTo(SLOW_FAILURE_MAX) < 0 ? lasted.plus(PAUSE_MAX) : PAUSE_MAX;

@@ -26,20 +26,43 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts the history of the cluster that is older than a span. Its rounds follow one another, and
- * each stage sees what the last one wrote.
+ * Compacts the history of the cluster that is older than a span of time.
  *
- * <p>In each round, an instance reads the key with the {@link RevisionAges}. If that is unchanged
- * since its last round, it adds the time in between and writes the key. Only the instance whose
- * write succeeds compacts, and the others see a change in their next round. It needs no session, so
- * it also works on a full store: an instance that cannot write keeps the ages in its memory.
+ * <p>A revision has no time, and the clocks of the instances may be wrong. So the instances share a
+ * key with {@link RevisionAges}, which are sample revisions with the time that has passed since
+ * each. In each round, an instance reads that key. If it is unchanged since its last round, the
+ * instance adds the time in between to all ages, adds a sample if the store has changed, and writes
+ * the key. It then compacts at the newest sample that is as old as the span. Only the instance
+ * whose write succeeds compacts, and the others see a change in their next round.
+ *
+ * <p>For example, with a span of 30 minutes there is a round every 3 minutes. If the key has
+ * revision 500 with an age of 28 minutes, the next round makes that 31 minutes, and compacts at
+ * 500.
+ *
+ * <p>The compactor needs no session, so it also works on a full store: an instance that cannot
+ * write keeps the ages in its memory, and compacts by them. The fields need no lock, since a round
+ * starts only when the last one has ended, and its stages follow one another.
  */
 public final class Compactor implements Registration {
   private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
 
+  /** More rounds would keep the history closer to the span. Each costs every instance a read. */
   private static final int ROUNDS_PER_SPAN = 10;
+
+  /**
+   * Bounds the time between two rounds if the span is long. Ages grow only between two rounds of
+   * one instance, so a longer period would lose more time at each restart. A shorter one costs
+   * reads.
+   */
   private static final Duration PERIOD_MAX = Duration.ofMinutes(5);
+
+  /**
+   * A round can fail in a short outage, and the next one makes up for it. So only this many
+   * failures in a row cause a warning.
+   */
   private static final int FAILURES_BEFORE_WARNING = 3;
+
+  /** A lasting cause, such as a missing permission, fails each round. This limits its warnings. */
   private static final Duration WARNING_INTERVAL = Duration.ofHours(1);
 
   private final Client client;
@@ -49,8 +72,15 @@ public final class Compactor implements Registration {
   private final Bytes key;
   private final Slot timer = new Slot();
 
-  private long seenRevision = -1; // The key's revision in the last round; 0 if it was missing.
+  /**
+   * The revision of the key in the last round. It is 0 if the key was missing, and -1 before the
+   * first round.
+   */
+  private long seenRevision = -1;
+
+  /** The time up to which the ages are counted: that of the last read or write of the key. */
   private long seenNanos;
+
   private RevisionAges ages = RevisionAges.NONE;
 
   /**
@@ -109,6 +139,8 @@ public final class Compactor implements Registration {
     return isPending(target)
         .thenCompose(
             isPending -> {
+              // The sample of the target stays until a later round has seen it compacted, so that a
+              // failed compaction is repeated.
               target.ifPresent(old -> ages = ages.from(isPending ? old : old + 1));
               return write(hasNews ? ages.withPresent(span) : ages, read)
                   .thenCompose(

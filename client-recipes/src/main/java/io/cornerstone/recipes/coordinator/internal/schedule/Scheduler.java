@@ -45,11 +45,30 @@ import org.slf4j.LoggerFactory;
 /**
  * The scheduled jobs of one coordinator. They share one watch, one timer for due times, one pool of
  * threads, and the steps that own their state. Nothing starts before the first job.
+ *
+ * <p>The scheduler decides nothing about a run. It keeps a copy of the keys of all jobs, and tells
+ * each {@link Job} when its keys have changed. It also declares the jobs in each new session. A
+ * periodic tick repairs what an error may have broken off, and updates the meters.
  */
 public final class Scheduler {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+
+  /**
+   * Due times have a timer of their own, so this interval bounds only the delay of a repair and the
+   * age of the meters. Each tick visits all jobs.
+   */
   private static final Duration TICK_INTERVAL = Duration.ofSeconds(10);
+
+  /**
+   * Seven ticks in a row span the minute that the warning names. A shorter crowd, as when many jobs
+   * are due at the full hour, causes no warning.
+   */
   private static final int CROWDED_TICKS_TO_WARN = 7;
+
+  /**
+   * A missing permission refuses each job at each try. The scheduler logs only one of these
+   * refusals in this time.
+   */
   private static final Duration REFUSAL_LOG_INTERVAL = Duration.ofMinutes(1);
 
   private final Context context;

@@ -24,15 +24,43 @@ import org.slf4j.LoggerFactory;
  * otherwise undo each other's corrections for ever. Each instance continues from its own position,
  * and writes that position with its next run. The state keeps the replaced position for the other
  * instances.
+ *
+ * <p>Suppose that an hourly job has run at 10:00, and the clock of instance A then jumps to 15:00.
+ *
+ * <ol>
+ *   <li>A runs the job for 15:00 and stores that position. The state keeps 10:00 as the replaced
+ *       one.
+ *   <li>Instance B has the right time, so it ignores 15:00 and continues from 10:00. At 11:00 it
+ *       runs the job, and stores that position.
+ *   <li>A remembers that it has come further. So it does not go back to 11:00, and does not repeat
+ *       its run for 15:00.
+ * </ol>
+ *
+ * <p>The job thus runs by both clocks until one of them is corrected. A wrong clock can make a time
+ * run twice, but does not stop the job for hours.
  */
 final class TrustedTimes {
   private static final Logger LOG = LoggerFactory.getLogger(TrustedTimes.class);
+
+  /**
+   * Each look at the position finds a wrong clock again, so the warning is limited. It is repeated
+   * at this interval, so that a lasting fault stays visible in the log.
+   */
   private static final Duration WARNING_INTERVAL = Duration.ofHours(1);
 
   private final String name;
   private final Planner planner;
+
+  /** The time at which this instance has scheduled the job. */
   private final Instant scheduledAt;
+
+  /**
+   * The position that this instance has chosen last. It keeps the job from going back when an
+   * instance with a slower clock stores an earlier one.
+   */
   private Optional<Position> furthest = Optional.empty();
+
+  /** The last time of a success that this instance has believed; see {@link #sinceSuccess}. */
   private Instant success;
 
   /** The job has been free to start since the end of its last run, pause or reset. */
@@ -47,6 +75,7 @@ final class TrustedTimes {
     this.success = scheduledAt;
   }
 
+  /** Notes a change of the job's keys, which can end a run or a pause, or move the position. */
   void onChange(LiveKeys before, LiveKeys after, Instant now) {
     // The revision goes back when the state is deleted, or when the cluster is restored.
     boolean isReset = after.stateRevision() < before.stateRevision();
@@ -68,7 +97,11 @@ final class TrustedTimes {
     return planner.startAt(max(scheduledAt, free.since()));
   }
 
-  /** Returns the latest known position that is not far ahead of this instance's clock. */
+  /**
+   * Returns the position from which this instance continues, and remembers it. That is the latest
+   * of the stored, the replaced and the remembered position that is not far ahead of its clock. If
+   * all are far ahead, the job starts anew from now. Warns if the stored position is far ahead.
+   */
   @CanIgnoreReturnValue
   Position position(JobState state, Instant now) {
     Position stored = state.position();
@@ -82,6 +115,8 @@ final class TrustedTimes {
         Stream.of(Optional.of(stored), replaced, furthest)
             .flatMap(Optional::stream)
             .filter(one -> !isFarAhead(one.last(), now))
+            // A new position has handled no due time, and only says when it was made. So it must
+            // not displace a stored position that this instance believes.
             .filter(one -> !isTrusted || !one.isNew() || one.equals(stored))
             .reduce((first, other) -> other.last().isAfter(first.last()) ? other : first)
             .orElseGet(() -> planner.startAt(now));
@@ -114,7 +149,11 @@ final class TrustedTimes {
     return max(Duration.ZERO, Duration.between(success, now));
   }
 
-  /** Returns the time since the first due time that no success has followed; zero without one. */
+  /**
+   * Returns the time since the first due time that no success has followed, or zero if there is no
+   * such time. Suppose that an hourly job succeeds at 09:00, and fails at 10:00 and 11:00. At 11:30
+   * it is overdue by 90 minutes, although its position is 11:00.
+   */
   Duration overdue(LiveKeys live, Instant now) {
     Instant succeeded = now.minus(sinceSuccess(live, now));
     Position reached =
@@ -137,13 +176,18 @@ final class TrustedTimes {
     return max(Duration.ZERO, Duration.between(due, now));
   }
 
-  /** Such a run counts from its own time: a new schedule has earlier ones that were never due. */
+  /**
+   * Whether an attempt is under way, and the attempt before it has not ended badly. Such a run is
+   * overdue only since its own due time. After a change of the schedule, the new one can have
+   * earlier times, which were never due.
+   */
   private static boolean runsAfterSuccess(JobState state) {
     return state.attempt().isPresent()
         && state.lastOutcome().orElse(Outcome.SUCCEEDED) == Outcome.SUCCEEDED;
   }
 
   private void warn(Position stored, Instant now) {
+    // The first condition holds after the clock was set back.
     if (now.isBefore(lastWarning) || now.isAfter(lastWarning.plus(WARNING_INTERVAL))) {
       lastWarning = now;
       LOG.warn(

@@ -37,7 +37,23 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes the items of timers from their queue, and runs a handler for those that are due. */
+/**
+ * Takes the items of timers from their queue, and runs a handler for those that are due.
+ *
+ * <p>An item only says that a timer may be due, and the {@link TimerState} that the claim has read
+ * decides. The handler does not run in these cases:
+ *
+ * <ul>
+ *   <li>The timer was set again or cancelled, so the item is outdated.
+ *   <li>The timer is not due by this clock, or this instance cannot read its schedule. The item is
+ *       then delayed.
+ *   <li>A slow clock has taken the due time back. The worker restores it.
+ *   <li>The last permitted attempt has not reported its end. The run becomes a dead letter.
+ * </ul>
+ *
+ * <p>After a success or the last failed attempt, the timer moves to its next due time. After
+ * another failure it is delayed for a back-off. {@link ClaimedTimer} stores these outcomes.
+ */
 public final class TimerWorker {
   private static final Logger LOG = LoggerFactory.getLogger(TimerWorker.class);
 
@@ -241,6 +257,7 @@ public final class TimerWorker {
               options.backoffFirst(),
               options.backoffMax(),
               Environment.of(context.client()).random());
+      // The back-off has long reached its maximum after 64 doublings.
       long wake = now().plusNanos(backoff.pauseNanos(Math.min(attempt, Long.SIZE))).toEpochMilli();
       DeliveryCount count = DeliveryCount.reported(attempt);
       return timer.settle(state -> again(claimed, state.failed(failure).wakingAt(wake), count));
@@ -277,7 +294,8 @@ public final class TimerWorker {
     /**
      * Ends a run, and moves the timer to its next due time. A first attempt counts for all times
      * that were due at its start, so one run catches up after an outage. A retry counts only for
-     * its own time, so the times that have passed during the retries get one further run.
+     * its own time. Suppose that an hourly timer fails at 09:00, and its retry succeeds at 12:10.
+     * One more run then follows at once, for the hours that were missed.
      */
     private CompletableFuture<?> finish(
         TimerState claimed, Optional<ItemFailure> failure, DeliveryCount ofNextRun) {

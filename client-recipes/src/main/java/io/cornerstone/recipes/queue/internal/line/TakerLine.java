@@ -39,11 +39,30 @@ import org.jspecify.annotations.Nullable;
  * waits behind that many keys of one other session. The others only wait for a {@linkplain
  * LinePlace place} at the front. {@link TurnRule} makes the decisions; this class watches, and sets
  * the timer. Claims are correct without the line.
+ *
+ * <pre>
+ * JOINING  the key in the line exists            TAKING
+ * TAKING   a read has found no item: await       WAITING
+ * WAITING  the consumer reads: beginTaking       TAKING
+ * any      leave                                 LEFT
+ * </pre>
+ *
+ * <p>A consumer may sleep only if its watcher reports all changes since its last read, or it could
+ * miss an item. So one whose watcher has started after that read gets a turn at once, and reads
+ * again; see {@link Coverage}.
  */
 public final class TakerLine implements LinePlace.Listener {
+  /**
+   * A refused watcher starts again where it had stopped. If that is more than this many revisions
+   * ago, the consumer joins the line anew, so that a long refusal does not end with all consumers
+   * replaying a long history. A lower value would cost more writes for joining.
+   */
   private static final long REPLAYED_REVISIONS_MAX = 1000;
 
-  /** A timer follows the monotonic clock, so it looks this often whether the wall clock jumped. */
+  /**
+   * Due times follow the wall clock, and a timer follows the monotonic clock. So the timer fires at
+   * least this often, which bounds the delay after a jump of the wall clock.
+   */
   private static final long CHECK_MILLIS = 1_000;
 
   private final QueueKeys layout;
@@ -54,6 +73,11 @@ public final class TakerLine implements LinePlace.Listener {
   private final LinePlace place;
   private final Arrivals arrivals;
   private final HeadSilence silence = new HeadSilence();
+
+  /**
+   * The free items that this consumer could not take when it joined; see {@link
+   * TurnRule#afterEmptyRead}.
+   */
   private final Set<KeyValue> heldBackAtEntry;
 
   /** The events since the consumer began to take, some of which its last read may have missed. */
@@ -61,16 +85,24 @@ public final class TakerLine implements LinePlace.Listener {
 
   private State state = State.JOINING;
   private Coverage coverage = Coverage.NONE;
+
+  /** Whether the consumer has watched the queue without an item since it joined. */
   private boolean hasWaited;
+
   private boolean mustMoveToEnd;
   private boolean isOverdue; // The turn has come because nobody ahead has acted.
   private long seenRevision; // All events up to this revision have arrived.
-  private long readRevision; // Of the last read that found no free item.
+
+  /** The revision of the last read that has found no free item. */
+  private long readRevision;
+
   private @Nullable Changes watcher;
   private @Nullable Registration sessionEnd;
   private @Nullable Registration clockMoves;
   private @Nullable Registration timer;
   private long timerMillis = EmptyRead.NEVER;
+
+  /** The time since which this consumer has seen a free item without a break. */
   private long freeSinceMillis = EmptyRead.NEVER;
 
   private enum State {
@@ -164,7 +196,10 @@ public final class TakerLine implements LinePlace.Listener {
     }
   }
 
-  /** Leaves out the line, which the place follows already, and those who join it. */
+  /**
+   * Starts the watcher of a consumer that has moved up. It leaves out the keys of the line, since
+   * the place already follows those ahead, and those who join behind it do not matter.
+   */
   private void watchItems() {
     Client client = session.client();
     Changes changes = new Changes();
@@ -188,6 +223,10 @@ public final class TakerLine implements LinePlace.Listener {
     }
   }
 
+  /**
+   * Starts the watcher of a consumer that has entered at the front. It covers the items and the
+   * line.
+   */
   private void watch() {
     Client client = session.client();
     Changes changes = new Changes();
@@ -314,6 +353,7 @@ public final class TakerLine implements LinePlace.Listener {
     }
   }
 
+  /** Gives the consumer its turn, or sets the timer for it, as {@link TurnRule#next} decides. */
   private void decide(boolean isWokenByClock) {
     long now = clock.millis();
     freeSinceMillis = arrivals.free() == 0 ? EmptyRead.NEVER : Math.min(freeSinceMillis, now);

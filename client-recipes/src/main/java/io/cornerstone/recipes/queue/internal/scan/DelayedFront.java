@@ -24,26 +24,52 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells which part of {@code later} a read has to cover. The cluster walks over all keys of a range
- * whatever the limit, also over the deleted ones that are not compacted yet. Thread-safe.
+ * Tells which part of {@code later}, the folder of the delayed items, a read has to cover. The
+ * cluster walks over all keys of a range whatever the limit, also over the deleted ones that are
+ * not compacted yet. So a read should cover as little as possible. Thread-safe.
  *
- * <p>This class remembers the first delayed items, and a horizon before which there are no others.
- * Reads move the horizon on, and a watcher reports what is written before it. So a writer needs to
- * do nothing for it, and may use any time, any clock and any release. Without the watcher, a read
- * covers the whole folder.
+ * <p>The keys are in the order of their due times. This class remembers the first of them, and a
+ * <i>horizon</i>: each item before the horizon is known, or its event is on the way. Reads move the
+ * horizon on, and a watcher reports what is written before it. So a writer needs to do nothing for
+ * this class, and may use any time, any clock and any release. Without the watcher, a read covers
+ * the whole folder.
  *
- * <p>In a large fleet, the first event narrows the watcher to the times that have passed, where
- * little is written. Reads then cover all from there to the horizon. After a period, a read starts
- * a watcher of the whole folder again, so the events of a consumer are bounded by its own reads.
+ * <p>Suppose that the horizon is 12:10, and the only known item is due at 12:05. A new item for
+ * 12:03 becomes known by its event, and one for 12:30 is not remembered. Reads cover only the times
+ * that are due, until both known items are gone. They then look beyond the horizon, further each
+ * time, until they find the item for 12:30.
+ *
+ * <p>In a large fleet, each put would send an event to every consumer. So there the first event
+ * <i>narrows</i> the watcher to the times that have passed, where little is written. Reads then
+ * cover all from there to the horizon. After {@link #NARROW_MILLIS}, a read starts a watcher of the
+ * whole folder again, so the events of a consumer are bounded by its own reads.
  */
 public final class DelayedFront implements Registration {
+  /**
+   * Bounds the memory. With more items the horizon moves back, and a later read finds them again.
+   */
   private static final int KNOWN_MAX = 64;
+
+  /** How far the first read looks beyond the horizon. It is only a start for {@link #nextWidth}. */
   private static final long WIDTH_MILLIS_FIRST = 1_000;
+
+  /**
+   * With a greater width, a read covers the rest of the folder. So the search ends if that is
+   * empty.
+   */
   private static final long WIDTH_MILLIS_MAX = Duration.ofDays(365).toMillis();
 
-  /** By this much, an item's time may be older than its put without waiting for the watcher. */
+  /**
+   * A queue's read reaches back by this much before the time of its last read. So it finds a new
+   * item without waiting for the event, even if the put was slow or the clock of its writer is
+   * behind. A longer time would cover more deleted keys.
+   */
   private static final long LAG_MILLIS = 1_000;
 
+  /**
+   * The least time between two starts of a watcher of the whole folder, after a narrowing. A
+   * shorter time would cost more watchers and events, and a longer one more reads of a wide range.
+   */
   private static final long NARROW_MILLIS = 2_000;
 
   private final Client client;
@@ -51,32 +77,59 @@ public final class DelayedFront implements Registration {
   private final KeyRange all;
   private final BooleanSupplier narrows;
   private final Runnable onMissed;
+
+  /** The keys of the items before the horizon. */
   private final TreeSet<Bytes> known = new TreeSet<>();
 
-  /** The known keys that the watcher has reported since the latest read began. */
+  /**
+   * The known keys that the watcher has reported since the latest read began. They stay known even
+   * if that read does not return them, since they can be newer.
+   */
   private final Set<Bytes> fresh = new HashSet<>();
 
-  /** The older one stays after its successor has started, to deliver its last events. */
+  /**
+   * At most two watchers. The older one stays after its successor has started, to deliver its last
+   * events.
+   */
   private final Deque<Registration> watchers = new ArrayDeque<>();
 
+  /**
+   * The end of the range that the watcher reports. It is the end of the folder unless it is
+   * narrowed.
+   */
   private Bytes watchedUntil;
+
+  /** The time of the read that has started the newest watcher. */
   private long watchedMillis;
+
   private Bytes horizon;
 
-  /** The least key that was reported and not remembered since the latest read began. */
+  /**
+   * The least key that was reported and not remembered since the latest read began. That read may
+   * have missed it, so it must not move the horizon past this key.
+   */
   private Bytes dropped;
 
   private long widthMillis = WIDTH_MILLIS_FIRST; // How far a read looks beyond the horizon.
-  private int foreign; // How many foreign keys the last read has returned.
+
+  /**
+   * How many foreign keys the last read has returned. The limit of the next read is higher by that.
+   */
+  private int foreign;
+
   private long readMillis;
   private long readRevision; // 0 until a read has ended.
+
+  /** The only read whose result {@link #update} accepts. It is null if no earlier read is valid. */
   private @Nullable Read latest;
+
   private boolean isClosed;
 
   /**
-   * One read.
+   * One read of the folder.
    *
    * @param range is never empty, and no delayed item is known to be before it
+   * @param seeksItems whether the read looks beyond the horizon, because no item is known
    */
   public record Read(KeyRange range, int limit, long millis, boolean seeksItems) {
     public Op op() {
@@ -140,8 +193,9 @@ public final class DelayedFront implements Registration {
   }
 
   /**
-   * A try or a count must see an item whose put has returned, even if its event is still on the
-   * way. Such an item is due after the last read. Timers have no try, and can wait for the event.
+   * Returns the key from which a read begins at the latest. A try or a count must see an item whose
+   * put has returned, even if its event is still on the way. Such an item is due after the last
+   * read, apart from {@link #LAG_MILLIS}. Timers have no try, and can wait for the event.
    */
   private Bytes recent(long nowMillis) {
     long millis = layout.isOfTimers() ? nowMillis : Math.min(nowMillis, readMillis) - LAG_MILLIS;
@@ -195,7 +249,11 @@ public final class DelayedFront implements Registration {
         NarrowingWatch.start(client, client.watch(), all, from, this::changed, this::lost));
   }
 
-  /** Aims at a range that has about as many items as one read returns. */
+  /**
+   * Aims at a range that has about as many items as one read returns. The width falls to a quarter
+   * if the range had too many, and doubles if it had some. After an empty range it grows 32-fold,
+   * so that a long gap takes few reads: 1 s, 32 s, 17 minutes, 9 hours, 12 days, and then the rest.
+   */
   private long nextWidth(GetResult found) {
     if (found.more()) {
       return Math.max(1, widthMillis / 4);
@@ -207,6 +265,7 @@ public final class DelayedFront implements Registration {
     return latest == null ? new Items(List.of(), true) : new Items(List.copyOf(known), hasMore());
   }
 
+  /** Applies events, and returns the new end of the watcher's range if it must narrow. */
   private Optional<Bytes> changed(List<WatchEvent> events) {
     boolean isMissed;
     Optional<Bytes> end = Optional.empty();
@@ -227,7 +286,10 @@ public final class DelayedFront implements Registration {
     return end;
   }
 
-  /** Returns whether one of the items is news that the last read could have told. */
+  /**
+   * Updates the known keys. Returns whether an item has become known that existed at the last read
+   * already, so that the read has missed it.
+   */
   private synchronized boolean apply(List<WatchEvent> events) {
     boolean isMissed = false;
     for (WatchEvent event : events) {
