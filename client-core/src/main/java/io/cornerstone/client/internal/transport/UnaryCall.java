@@ -24,16 +24,38 @@ import org.jspecify.annotations.Nullable;
 /**
  * One call with all its attempts, which share one deadline.
  *
+ * <p>A failed attempt is repeated if no server can have applied it. After an unknown outcome it is
+ * repeated only if that does no harm, as for a read. A refusal ends the call, except for a few that
+ * another attempt can overcome, such as those of an overloaded member or of an outdated token. If
+ * any attempt of a write may have been applied, the call fails with an unknown outcome, even if the
+ * last attempt was refused.
+ *
+ * <p>An attempt that may be repeated usually gets half of the remaining time. So with a timeout of
+ * 4 s and members that do not answer, a read waits 2 s for the first member, and 1 s for the
+ * second. An ordinary write waits the whole 4 s for the first.
+ *
  * <p>The first attempt starts on the caller's thread, later ones on the client loop. Only one
  * attempt runs at a time and starts the next, so the fields need no lock.
  */
 final class UnaryCall<Q, P, R> {
+  /**
+   * The time that an attempt should have at least. The halving stops here, and the pauses after an
+   * overload or a rejected token leave up to this much before the deadline. A shorter time would
+   * allow more attempts, but would cut off more answers that are on their way.
+   */
   private static final long ATTEMPT_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-  /** No attempt starts with less time left than this. */
+  /**
+   * No retry starts with less time left than this. It would probably time out, and its timeout
+   * would replace the failure that names the cause.
+   */
   private static final long LAST_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-  /** Further logins of one call follow a pause. */
+  /**
+   * How often a call is repeated at once after a rejected token. A new token usually helps, so the
+   * first repeats do not wait. Later ones follow a pause, so that the call does not log in in a
+   * tight loop.
+   */
   private static final int LOGINS_AT_ONCE = 2;
 
   private final Transport transport;
@@ -51,7 +73,10 @@ final class UnaryCall<Q, P, R> {
   private long deadline;
   private int attempts;
   private int failures;
+
+  /** The failure of the latest attempt that may have been applied; null if there was none. */
   private @Nullable Failure unknown;
+
   private boolean wasRefusedAsBusy;
   private boolean wasDeferred;
   private int logins;
