@@ -223,8 +223,8 @@ public final class HttpConnection extends ChannelDuplexHandler {
     refuse(refused, 413, "the request body exceeds " + rules.bodyBytesMax() + " bytes");
   }
 
-  private void refuseLoad(Exchange refused) {
-    refuse(refused, 503, "too many requests in progress: they exceed " + load.describeLimit());
+  private void refuseLoad(Exchange refused, String limit) {
+    refuse(refused, 503, "too many requests in progress: they exceed " + limit);
   }
 
   private static DefaultFullHttpResponse empty(HttpResponseStatus status) {
@@ -243,7 +243,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
       return;
     }
     if (!load.reserve(bytes, reservedBytes)) {
-      refuseLoad(current);
+      refuseLoad(current, load.describeLimit());
       return;
     }
     reservedBytes += bytes;
@@ -325,7 +325,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
       refuse(current, 414, "the URI is too long");
     } else if (cause instanceof WaitingParts.OverflowException) {
       exchange = current;
-      refuseLoad(current);
+      refuseLoad(current, load.describeWaitingLimit());
     } else {
       exchange = current;
       refuse(current, 400, "malformed HTTP request");

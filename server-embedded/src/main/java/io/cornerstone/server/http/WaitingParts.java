@@ -39,7 +39,7 @@ final class WaitingParts {
       ReferenceCountUtil.release(part);
     } else if (isShared(part)) {
       parts.add(part);
-    } else if (load.reserve(PART_BYTES, reservedBytes)) {
+    } else if (load.reserveWaiting(PART_BYTES, reservedBytes)) {
       reservedBytes += PART_BYTES;
       parts.add(part);
     } else {
@@ -66,7 +66,7 @@ final class WaitingParts {
     // Nothing is reserved for the failed part, which is the last one.
     if (part != null && !isShared(part) && reservedBytes > 0) {
       reservedBytes -= PART_BYTES;
-      load.release(PART_BYTES);
+      load.releaseWaiting(PART_BYTES);
     }
     return part;
   }

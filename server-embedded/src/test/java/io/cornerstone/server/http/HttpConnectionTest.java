@@ -89,6 +89,7 @@ class HttpConnectionTest {
     channel.finishAndReleaseAll();
     assertThat(load.connections()).isZero();
     assertThat(load.bodyBytes()).isZero();
+    assertThat(load.waitingBytes()).isZero();
   }
 
   @Test
@@ -267,7 +268,21 @@ class HttpConnectionTest {
     Objects.requireNonNull(kept).respond(200, Exchange.TEXT, "first");
     pass(0);
     assertThat(received(channel).split("HTTP/1.1 200 OK", -1)).hasSize(1002);
-    assertThat(load.bodyBytes()).isZero();
+    assertThat(load.waitingBytes()).isZero();
+    assertThat(channel.isOpen()).isTrue();
+  }
+
+  /** Such chunks can be the renewals of leases, which an upload must not interrupt. */
+  @Test
+  void keepsWaitingChunksBesideABodyThatExceedsTheLimitAlone() {
+    assertThat(load.reserve(load.bodyBytesMax() + 1, 0)).isTrue();
+    send(channel, "GET /later HTTP/1.1\r\n\r\n");
+    send(channel, "POST /stream HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n");
+    send(channel, "1\r\na\r\n".repeat(20));
+    Objects.requireNonNull(kept).respond(200, Exchange.TEXT, "first");
+    pass(0);
+    load.release(load.bodyBytesMax() + 1);
+    assertThat(received(channel)).endsWith("first");
     assertThat(channel.isOpen()).isTrue();
   }
 
@@ -277,27 +292,27 @@ class HttpConnectionTest {
     "POST /later HTTP/1.1;Transfer-Encoding: chunked;;, 1;a;",
   })
   void refusesTheFirstWaitingRequestThatDoesNotFit(String head, String repeated) {
-    long others = load.bodyBytesMax() - 10_000;
-    assertThat(load.reserve(others, 0)).isTrue();
+    long others = load.waitingBytesMax() - 10_000;
+    assertThat(load.reserveWaiting(others, 0)).isTrue();
     send(channel, ("GET /later HTTP/1.1;;" + head + repeated.repeat(1000)).replace(";", "\r\n"));
-    assertThat(load.bodyBytes()).isBetween(others + 1, load.bodyBytesMax());
-    load.release(others);
+    assertThat(load.waitingBytes()).isBetween(others + 1, load.waitingBytesMax());
+    load.releaseWaiting(others);
     Objects.requireNonNull(kept).respond(200, Exchange.TEXT, "first");
     pass(0);
     assertThat(received(channel))
         .startsWith("HTTP/1.1 200 OK")
         .containsOnlyOnce("HTTP/1.1 503 ")
-        .contains("too many requests in progress");
+        .contains("too many requests in progress", "sent ahead");
     assertThat(channel.isOpen()).isFalse();
   }
 
   @Test
   void aClosedConnectionReleasesItsWaitingRequests() {
     send(channel, "GET /later HTTP/1.1\r\n\r\n".repeat(100));
-    assertThat(load.bodyBytes()).isPositive();
+    assertThat(load.waitingBytes()).isPositive();
     channel.pipeline().firstContext().close();
     pass(0);
-    assertThat(load.bodyBytes()).isZero();
+    assertThat(load.waitingBytes()).isZero();
   }
 
   @ParameterizedTest
