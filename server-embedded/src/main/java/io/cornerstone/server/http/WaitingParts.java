@@ -3,6 +3,8 @@ package io.cornerstone.server.http;
 import io.grpc.netty.shaded.io.netty.handler.codec.DecoderException;
 import io.grpc.netty.shaded.io.netty.handler.codec.DecoderResult;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpMessageDecoderResult;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
@@ -17,8 +19,10 @@ import org.jspecify.annotations.Nullable;
  * The first part that does not fit is queued as failed, and all later ones are dropped.
  */
 final class WaitingParts {
-  /** The estimated heap of a decoded request with few headers. */
-  private static final int PART_BYTES = 512;
+  // The estimated heap of decoded objects, without their text.
+  private static final int REQUEST_BYTES = 512;
+  private static final int FIELD_BYTES = 128;
+  private static final int CHUNK_BYTES = 128;
 
   /** The cause of the failure of a part that did not fit. */
   static final class OverflowException extends DecoderException {
@@ -39,12 +43,12 @@ final class WaitingParts {
       ReferenceCountUtil.release(part);
     } else if (isShared(part)) {
       parts.add(part);
-    } else if (load.reserveWaiting(PART_BYTES, reservedBytes)) {
-      reservedBytes += PART_BYTES;
+    } else if (load.reserveWaiting(bytes(part), reservedBytes)) {
+      reservedBytes += bytes(part);
       parts.add(part);
     } else {
       hasOverflowed = true;
-      final HttpObject failed = part instanceof HttpRequest ? part : withoutContent(part);
+      final HttpObject failed = emptied(part);
       failed.setDecoderResult(DecoderResult.failure(new OverflowException()));
       parts.add(failed);
     }
@@ -56,8 +60,27 @@ final class WaitingParts {
     return part == LastHttpContent.EMPTY_LAST_CONTENT;
   }
 
-  private static HttpObject withoutContent(HttpObject chunk) {
-    ReferenceCountUtil.release(chunk);
+  private static long bytes(HttpObject part) {
+    long bytes =
+        part.decoderResult() instanceof HttpMessageDecoderResult head ? head.totalSize() : 0;
+    if (part instanceof HttpRequest request) {
+      bytes += REQUEST_BYTES + (long) FIELD_BYTES * request.headers().size();
+    }
+    if (part instanceof HttpContent chunk) {
+      bytes += CHUNK_BYTES + chunk.content().readableBytes();
+    }
+    if (part instanceof LastHttpContent last) {
+      bytes += (long) FIELD_BYTES * last.trailingHeaders().size();
+    }
+    return bytes;
+  }
+
+  private static HttpObject emptied(HttpObject part) {
+    if (part instanceof HttpRequest request) {
+      request.headers().clear();
+      return request;
+    }
+    ReferenceCountUtil.release(part);
     return new DefaultLastHttpContent();
   }
 
@@ -65,8 +88,8 @@ final class WaitingParts {
     final HttpObject part = parts.poll();
     // Nothing is reserved for the failed part, which is the last one.
     if (part != null && !isShared(part) && reservedBytes > 0) {
-      reservedBytes -= PART_BYTES;
-      load.releaseWaiting(PART_BYTES);
+      reservedBytes -= bytes(part);
+      load.releaseWaiting(bytes(part));
     }
     return part;
   }

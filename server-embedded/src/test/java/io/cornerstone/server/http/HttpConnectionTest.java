@@ -306,6 +306,18 @@ class HttpConnectionTest {
     assertThat(channel.isOpen()).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "GET /now HTTP/1.1;, a:;, 100, ;",
+    "GET /now HTTP/1.1;a:, aaaaa, 1500, ;;",
+    "POST /later HTTP/1.1;Content-Length: 7500;;, aaaaa, 1500, ''",
+  })
+  void aWaitingRequestCountsWithItsSize(String head, String repeated, int times, String end) {
+    String request = head + repeated.repeat(times) + end;
+    send(channel, ("GET /later HTTP/1.1;;" + request).replace(";", "\r\n"));
+    assertThat(load.waitingBytes()).isBetween(7500L, 15_000L);
+  }
+
   @Test
   void aClosedConnectionReleasesItsWaitingRequests() {
     send(channel, "GET /later HTTP/1.1\r\n\r\n".repeat(100));
