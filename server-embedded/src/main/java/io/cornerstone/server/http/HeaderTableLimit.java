@@ -2,11 +2,13 @@ package io.cornerstone.server.http;
 
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2CodecUtil;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Error;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Exception;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Settings;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 
 /**
  * Limits the table with which one HTTP/2 connection compresses the headers of its responses.
@@ -20,7 +22,7 @@ final class HeaderTableLimit extends Http2FrameListenerDecorator {
   private static final int CHANGES_MAX = 100;
 
   private final Http2ConnectionHandler grpc;
-  private int changes;
+  private int changes; // Since the last answered call ended.
 
   private HeaderTableLimit(Http2ConnectionHandler grpc) {
     super(grpc.decoder().frameListener());
@@ -28,7 +30,18 @@ final class HeaderTableLimit extends Http2FrameListenerDecorator {
   }
 
   static void install(Http2ConnectionHandler grpc) {
-    grpc.decoder().frameListener(new HeaderTableLimit(grpc));
+    final HeaderTableLimit limit = new HeaderTableLimit(grpc);
+    grpc.decoder().frameListener(limit);
+    grpc.connection()
+        .addListener(
+            new Http2ConnectionAdapter() {
+              @Override
+              public void onStreamClosed(Http2Stream stream) {
+                if (stream.isHeadersSent()) {
+                  limit.changes = 0;
+                }
+              }
+            });
   }
 
   /** Netty has applied the settings before this call. */

@@ -65,10 +65,18 @@ class HeaderTableLimitIT {
 
   @Test
   void tooManyChangesOfTheSizeEndTheConnection() throws Exception {
-    try (Socket socket = connect(server.clientUrls().get(0), 100)) {
-      assertThat(call(socket, 1, "a").type()).isEqualTo(Http2FrameTypes.HEADERS);
-      sendTableSize(socket);
+    try (Socket socket = connect(server.clientUrls().get(0), 101)) {
       assertThat(new String(answer(socket).payload(), US_ASCII)).contains("too many changes");
+    }
+  }
+
+  @Test
+  void aResponseMakesRoomForFurtherChanges() throws Exception {
+    try (Socket socket = connect(server.clientUrls().get(0), 100)) {
+      for (int stream = 1; stream < 300; stream += 2) {
+        assertThat(call(socket, stream, "a").type()).isEqualTo(Http2FrameTypes.HEADERS);
+        sendTableSize(socket);
+      }
     }
   }
 
