@@ -28,9 +28,11 @@ import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import io.grpc.netty.shaded.io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Handles one HTTP/1.1 connection. Processes requests one at a time, in order.
  *
  * <p>Backpressure: while a response is in progress or the client does not read, the connection
- * buffers at most the data of one socket read, as {@link WaitingParts}, and then stops reading.
+ * buffers at most the data of one socket read and then stops reading.
  *
  * <p>Timeouts: closes the connection if a request is not complete in time, or if the client accepts
  * no response data for as long.
@@ -54,7 +56,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
   private final Routes routes;
   private final HttpRules rules;
   private final HttpLoad load;
-  private final WaitingParts waiting;
+  private final Queue<HttpObject> waiting = new ArrayDeque<>();
   private @Nullable Exchange exchange;
   private RequestBody body = RequestBody.IGNORED;
   private boolean isBodyComplete;
@@ -71,7 +73,6 @@ public final class HttpConnection extends ChannelDuplexHandler {
     this.routes = routes;
     this.rules = rules;
     this.load = load;
-    this.waiting = new WaitingParts(load);
   }
 
   @Override
@@ -223,10 +224,6 @@ public final class HttpConnection extends ChannelDuplexHandler {
     refuse(refused, 413, "the request body exceeds " + rules.bodyBytesMax() + " bytes");
   }
 
-  private void refuseLoad(Exchange refused, String limit) {
-    refuse(refused, 503, "too many requests in progress: they exceed " + limit);
-  }
-
   private static DefaultFullHttpResponse empty(HttpResponseStatus status) {
     return new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.EMPTY_BUFFER);
   }
@@ -243,7 +240,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
       return;
     }
     if (!load.reserve(bytes, reservedBytes)) {
-      refuseLoad(current, load.describeLimit());
+      refuse(current, 503, "too many requests in progress: they exceed " + load.describeLimit());
       return;
     }
     reservedBytes += bytes;
@@ -323,9 +320,6 @@ public final class HttpConnection extends ChannelDuplexHandler {
     } else if (cause instanceof TooLongHttpLineException) {
       exchange = current;
       refuse(current, 414, "the URI is too long");
-    } else if (cause instanceof WaitingParts.OverflowException) {
-      exchange = current;
-      refuseLoad(current, load.describeWaitingLimit());
     } else {
       exchange = current;
       refuse(current, 400, "malformed HTTP request");
@@ -374,6 +368,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
     if (exchange != null) {
       exchange.closed();
     }
+    waiting.forEach(ReferenceCountUtil::release);
     waiting.clear();
     leave();
     context.fireChannelInactive();

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the number of connections, and the memory for request bodies and for {@link WaitingParts},
- * across all HTTP connections of a port. Requests beyond a limit are refused. Thread-safe.
+ * Limits the number of connections and the memory for request bodies across all HTTP connections of
+ * a port. Requests beyond a limit are refused. Thread-safe.
  */
 public final class HttpLoad {
   static final int CONNECTIONS_MAX = 4096;
@@ -15,7 +15,6 @@ public final class HttpLoad {
 
   private final AtomicInteger connections = new AtomicInteger();
   private final AtomicLong bodyBytes = new AtomicLong();
-  private final AtomicLong waitingBytes = new AtomicLong();
   private final MemoryBudget memory;
 
   public HttpLoad(MemoryBudget memory) {
@@ -43,13 +42,9 @@ public final class HttpLoad {
    * @param ownBytes what this body has reserved already
    */
   boolean reserve(long bytes, long ownBytes) {
-    return reserve(bodyBytes, bodyBytesMax(), bytes, ownBytes);
-  }
-
-  private static boolean reserve(AtomicLong held, long bytesMax, long bytes, long ownBytes) {
-    long total = held.addAndGet(bytes);
-    if (total > bytesMax && total > ownBytes + bytes && ownBytes + bytes > SMALL_BYTES_MAX) {
-      held.addAndGet(-bytes);
+    long total = bodyBytes.addAndGet(bytes);
+    if (total > bodyBytesMax() && total > ownBytes + bytes && ownBytes + bytes > SMALL_BYTES_MAX) {
+      bodyBytes.addAndGet(-bytes);
       return false;
     }
     return true;
@@ -65,30 +60,6 @@ public final class HttpLoad {
 
   void release(long bytes) {
     bodyBytes.addAndGet(-bytes);
-  }
-
-  /**
-   * Like {@link #reserve}, for waiting parts. They have a limit of their own, since one body may
-   * exceed that for bodies, and would then end the streams of other clients.
-   */
-  boolean reserveWaiting(long bytes, long ownBytes) {
-    return reserve(waitingBytes, waitingBytesMax(), bytes, ownBytes);
-  }
-
-  long waitingBytesMax() {
-    return Math.min(BODY_BYTES_MAX, memory.workBytes() / 3);
-  }
-
-  String describeWaitingLimit() {
-    return memory.describe(waitingBytesMax(), "HTTP requests and chunks that were sent ahead");
-  }
-
-  void releaseWaiting(long bytes) {
-    waitingBytes.addAndGet(-bytes);
-  }
-
-  long waitingBytes() {
-    return waitingBytes.get();
   }
 
   int connections() {

@@ -89,7 +89,6 @@ class HttpConnectionTest {
     channel.finishAndReleaseAll();
     assertThat(load.connections()).isZero();
     assertThat(load.bodyBytes()).isZero();
-    assertThat(load.waitingBytes()).isZero();
   }
 
   @Test
@@ -263,68 +262,12 @@ class HttpConnectionTest {
   }
 
   @Test
-  void answersAllPipelinedRequestsThatFit() {
+  void answersAThousandPipelinedRequests() {
     send(channel, "GET /later HTTP/1.1\r\n\r\n" + "GET /now HTTP/1.1\r\n\r\n".repeat(1000));
     Objects.requireNonNull(kept).respond(200, Exchange.TEXT, "first");
     pass(0);
     assertThat(received(channel).split("HTTP/1.1 200 OK", -1)).hasSize(1002);
-    assertThat(load.waitingBytes()).isZero();
     assertThat(channel.isOpen()).isTrue();
-  }
-
-  /** Such chunks can be the renewals of leases, which an upload must not interrupt. */
-  @Test
-  void keepsWaitingChunksBesideABodyThatExceedsTheLimitAlone() {
-    assertThat(load.reserve(load.bodyBytesMax() + 1, 0)).isTrue();
-    send(channel, "GET /later HTTP/1.1\r\n\r\n");
-    send(channel, "POST /stream HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n");
-    send(channel, "1\r\na\r\n".repeat(20));
-    Objects.requireNonNull(kept).respond(200, Exchange.TEXT, "first");
-    pass(0);
-    load.release(load.bodyBytesMax() + 1);
-    assertThat(received(channel)).endsWith("first");
-    assertThat(channel.isOpen()).isTrue();
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "'', GET /now HTTP/1.1;;",
-    "POST /later HTTP/1.1;Transfer-Encoding: chunked;;, 1;a;",
-  })
-  void refusesTheFirstWaitingRequestThatDoesNotFit(String head, String repeated) {
-    long others = load.waitingBytesMax() - 10_000;
-    assertThat(load.reserveWaiting(others, 0)).isTrue();
-    send(channel, ("GET /later HTTP/1.1;;" + head + repeated.repeat(1000)).replace(";", "\r\n"));
-    assertThat(load.waitingBytes()).isBetween(others + 1, load.waitingBytesMax());
-    load.releaseWaiting(others);
-    Objects.requireNonNull(kept).respond(200, Exchange.TEXT, "first");
-    pass(0);
-    assertThat(received(channel))
-        .startsWith("HTTP/1.1 200 OK")
-        .containsOnlyOnce("HTTP/1.1 503 ")
-        .contains("too many requests in progress", "sent ahead");
-    assertThat(channel.isOpen()).isFalse();
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "GET /now HTTP/1.1;, a:;, 100, ;",
-    "GET /now HTTP/1.1;a:, aaaaa, 1500, ;;",
-    "POST /later HTTP/1.1;Content-Length: 7500;;, aaaaa, 1500, ''",
-  })
-  void aWaitingRequestCountsWithItsSize(String head, String repeated, int times, String end) {
-    String request = head + repeated.repeat(times) + end;
-    send(channel, ("GET /later HTTP/1.1;;" + request).replace(";", "\r\n"));
-    assertThat(load.waitingBytes()).isBetween(7500L, 15_000L);
-  }
-
-  @Test
-  void aClosedConnectionReleasesItsWaitingRequests() {
-    send(channel, "GET /later HTTP/1.1\r\n\r\n".repeat(100));
-    assertThat(load.waitingBytes()).isPositive();
-    channel.pipeline().firstContext().close();
-    pass(0);
-    assertThat(load.waitingBytes()).isZero();
   }
 
   @ParameterizedTest
