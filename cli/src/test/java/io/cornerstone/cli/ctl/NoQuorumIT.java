@@ -9,6 +9,9 @@ import io.cornerstone.server.FreePorts;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.Waits;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -122,6 +125,28 @@ class NoQuorumIT {
           return !run.err().contains("quorum");
         });
     assertThat(ctl("lease revoke 1" + PATIENT).err()).contains("not found").hasLineCount(1);
+  }
+
+  @Test
+  void aHealthyEndpointProvesTheQuorumBesideOneThatHangs() throws IOException {
+    for (String line : List.of("user add root:secret", "auth enable")) {
+      assertThat(ctl(line + PATIENT).exitCode()).isZero();
+    }
+    try (ServerSocket hung = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+      String line =
+          "endpoint health --user=root:secret --command-timeout=2s --endpoints=127.0.0.1:%d,%s"
+              .formatted(hung.getLocalPort(), url);
+      Waits.until(
+          "the member has answered in time",
+          () -> {
+            CtlRun run = CtlRun.of(line);
+            boolean isHealthy = run.out().contains("is healthy");
+            if (isHealthy) {
+              assertThat(run.err()).endsWith("Error: unhealthy cluster\n");
+            }
+            return isHealthy;
+          });
+    }
   }
 
   private void loseQuorum() {

@@ -66,6 +66,9 @@ final class EndpointHealthCommand extends EndpointsCommand {
   private Health health(String endpoint, long sentAt, @Nullable Throwable failure) {
     Duration took = Duration.ofNanos(context().console().nanos() - sentAt);
     String error = failure == null || isPermissionDenied(failure) ? "" : context().reason(failure);
+    if (error.isEmpty()) {
+      context().noteQuorum();
+    }
     return new Health(endpoint, took, error);
   }
 

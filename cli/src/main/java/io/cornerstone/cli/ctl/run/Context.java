@@ -30,6 +30,7 @@ public final class Context implements AutoCloseable {
   private @Nullable ClientConfig config;
   private @Nullable Client client;
   private volatile boolean hasTimedOut;
+  private volatile boolean hasSeenQuorum;
 
   /**
    * @param tail the arguments after {@code --}
@@ -116,12 +117,17 @@ public final class Context implements AutoCloseable {
     }
   }
 
+  /** Notes that a request which needs a quorum has succeeded, so a timeout has another cause. */
+  public void noteQuorum() {
+    hasSeenQuorum = true;
+  }
+
   /**
    * Returns a line that names a missing quorum, if the command has reported a timeout and no
    * endpoint has a leader. Takes at most a second.
    */
   public Optional<String> quorumHint() {
-    return hasTimedOut ? QuorumCheck.hint(client()) : Optional.empty();
+    return hasTimedOut && !hasSeenQuorum ? QuorumCheck.hint(client()) : Optional.empty();
   }
 
   /** Prints a response in the selected format. */
