@@ -21,8 +21,11 @@ public final class UrlLogins {
    */
   private static final String PHRASE = "[\\w.%-]+:(?!\\d)(?:(?!://)[^\"\\n])" + LOGIN_LENGTH;
 
+  /** An at sign, but not that of a member's name in a list, as in {@code etcd@b=http://b:2380}. */
+  private static final String END = "@(?![\\w.-]*=\\w+://)";
+
   private static final Pattern AFTER_SCHEME =
-      Pattern.compile("(?<=://)(?<!unix://)(?!/)(?:" + PHRASE + "|" + WORD + ")@");
+      Pattern.compile("(?<=://)(?<!unix://)(?!/)(?:" + PHRASE + "|" + WORD + ")" + END);
 
   /** Without a scheme, only a host with a port tells an endpoint from a name such as a:b@c. */
   private static final Pattern WITHOUT_SCHEME =

@@ -23,6 +23,7 @@ class LoginsInMessagesTest {
           http://root:two words@host          | http://...@host
           a=http://a:1,b=http://root:pw@b:1   | a=http://a:1,b=http://...@b:1
           http://a:pw@a:1,http://b:pw@b:1     | http://...@a:1,http://...@b:1
+          a=http://a:pw@a:1,n@b=http://b:1    | a=http://...@a:1,n@b=http://b:1
           --endpoints=root:pw@host:2379       | --endpoints=...@host:2379
           """)
   void hidesALogin(String message, String shown) {
@@ -35,6 +36,7 @@ class LoginsInMessagesTest {
         "http://host:2379 refuses anna@example.com",
         "unix:///run/etcd@1.sock",
         "unix://etcd@1:2379",
+        "etcd@a=http://a:2380,etcd@b=http://b",
         "open /data/etcd@1: no such file",
         "no holder of order:anna@example.com"
       })
