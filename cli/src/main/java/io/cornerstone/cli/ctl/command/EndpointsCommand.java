@@ -29,7 +29,7 @@ abstract class EndpointsCommand extends CtlCommand {
       List<String> urls =
           members.members().stream()
               .flatMap(member -> member.clientUrls().stream())
-              .map(Endpoints::withoutLogin)
+              .map(Endpoints::target)
               .toList();
       warnOfPlainLogin(urls);
       return urls;
