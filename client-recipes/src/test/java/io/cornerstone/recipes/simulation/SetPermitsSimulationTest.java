@@ -161,6 +161,22 @@ class SetPermitsSimulationTest {
   }
 
   @Test
+  void aRequestThatBecomesTooLargeAsItsEntryIsAnsweredLeavesNoKeys() {
+    run(
+        pair -> {
+          CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
+          Semaphore async = semaphore.async();
+          pair.annasTap.beforeNextAnswer("commit", () -> semaphore.setPermits(2));
+
+          CompletableFuture<Hold> large = async.acquire(3);
+
+          assertThatThrownBy(() -> pair.world.await(large))
+              .hasCauseInstanceOf(IllegalArgumentException.class);
+          assertThat(storedNumbers(pair)).isEmpty();
+        });
+  }
+
+  @Test
   void theLargestRequestFollowsAChange() {
     run(
         pair -> {

@@ -198,8 +198,8 @@ final class Contender<T> {
 
   /** Tools, and the next waiter of this process, tell holders from waiters by the stored number. */
   private void resize() {
+    moveTo(State.RESIZING); // First: a failure in ENTERING would await a response that has come.
     if (adoptRule()) {
-      moveTo(State.RESIZING);
       steps.whenDone(
           new QueuedKeys(keys, createRevision).rewrite(writtenUpTo, this::shouldAbort),
           this::resized,
