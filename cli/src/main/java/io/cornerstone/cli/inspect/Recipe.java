@@ -54,8 +54,8 @@ public sealed interface Recipe {
   /**
    * A lock, read-write lock, semaphore, election, group, service or double barrier.
    *
-   * @param of a semaphore: the highest number of its waiters, or else of its holders; 0 for the
-   *     others
+   * @param permits of a semaphore: the highest number of its waiters, or else of its holders; 0 for
+   *     the others
    */
   record Line(
       RecipeId id,
