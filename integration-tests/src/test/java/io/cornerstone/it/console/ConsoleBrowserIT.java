@@ -10,6 +10,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.recipes.CoordinatedQueue;
+import io.cornerstone.recipes.CoordinatedSemaphore;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Hold;
@@ -113,6 +114,27 @@ class ConsoleBrowserIT {
       browser.awaitText("[aria-label^=Hand-overs] tbody", "anna", "bert");
       next.join().release().join();
       browser.awaitText("main", "It is free", "nobody");
+    }
+  }
+
+  @Test
+  void thePageOfASemaphoreFollowsItsNumberOfPermits() throws Exception {
+    try (Coordinator anna = instance("anna")) {
+      CoordinatedSemaphore uploads = anna.semaphore("uploads", 3);
+      var unused = uploads.async().acquire(3).join();
+      CompletableFuture<Hold> waiter = uploads.async().acquire();
+      browser.open(console.url(), "locks?prefix=uploads");
+      browser.click("uploads");
+      browser.awaitText("main", "with 3 permits", "Holds, 3 permits", "Waits");
+
+      uploads.setPermits(1);
+      browser.awaitText("main", "with 1 permit", "Holds, 3 permits", "Waits");
+      browser.screenshot("semaphore");
+
+      uploads.setPermits(4);
+      waiter.join();
+      browser.awaitText("main", "with 4 permits");
+      browser.awaitText("tbody tr:nth-child(2)", "Holds");
     }
   }
 
