@@ -12,6 +12,7 @@ import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.tap.Warnings;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,7 @@ final class LoginWarning {
   private @Nullable String endedTest;
 
   @GuardedBy("this")
-  private boolean hasWarned;
+  private boolean hasFoundLogins;
 
   LoginWarning(TestClusterConfig config) {
     this.config = config;
@@ -45,8 +46,11 @@ final class LoginWarning {
   synchronized void check(TestCluster cluster) {
     String test = endedTest;
     endedTest = null;
-    if (test != null && !hasWarned && refusesClientsOfTests(cluster)) {
-      hasWarned = true;
+    if (test == null || hasFoundLogins || config.accessControl()) {
+      return;
+    }
+    hasFoundLogins = requiresLogin(cluster.endpoints());
+    if (hasFoundLogins && clientsLackLogin(cluster.endpoints())) {
       Warnings.log(
           ("logins are still on after the test %s, so the later tests on its cluster fail with"
                   + " \"user name is empty\" unless their clients log in. Call auth().disable() at"
@@ -57,20 +61,32 @@ final class LoginWarning {
     }
   }
 
-  /** A serializable read needs no quorum, and adds no entry to the log. */
-  private boolean refusesClientsOfTests(TestCluster cluster) {
-    ClientConfig ofTests = config.clientConfig(cluster.endpoints());
-    if (ofTests.credentials().isPresent() || ofTests.tokenSupplier().isPresent()) {
+  /**
+   * Asks with default settings, since those of the class may be valid only while a test runs. Does
+   * not ask a cluster with TLS, which may require a certificate that only the tests have. A
+   * serializable read needs no quorum, and adds no entry to the log.
+   */
+  private static boolean requiresLogin(List<String> endpoints) {
+    if (!endpoints.stream().allMatch(endpoint -> endpoint.startsWith("http://"))) {
       return false;
     }
-    // A test may block the callbacks of its clients, or run them itself.
-    try (Client client = GrpcClient.start(ofTests.withCallbackExecutor(Runnable::run))) {
+    ClientConfig plain = ClientConfig.DEFAULT.withEndpoints(endpoints);
+    try (Client client = GrpcClient.start(plain.withCallbackExecutor(Runnable::run))) {
       Waiting.join(
           client.kv().withTimeout(TIMEOUT).get("logins", GetOptions.DEFAULT.withSerializable()));
       return false;
     } catch (CompletionException e) {
       return e.getCause() instanceof EtcdException refusal
           && refusal.error().equals(Optional.of(EtcdError.USER_EMPTY));
+    }
+  }
+
+  private boolean clientsLackLogin(List<String> endpoints) {
+    try {
+      ClientConfig ofTests = config.clientConfig(endpoints);
+      return ofTests.credentials().isEmpty() && ofTests.tokenSupplier().isEmpty();
+    } catch (RuntimeException e) {
+      return false; // The function of withClient needs a running test, and may add a login then.
     }
   }
 }

@@ -5,16 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
+import io.cornerstone.testkit.cluster.Backend;
+import io.cornerstone.testkit.cluster.TestCertificates;
 import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.cluster.TestClusterConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A test turns logins on in the cluster of its class. */
 class LoginWarningIT {
@@ -84,6 +94,64 @@ class LoginWarningIT {
     }
   }
 
+  /** The settings of its clients exist only while a test runs. */
+  static class HasSettingsForEachTest {
+    private static Optional<String> prefix = Optional.empty();
+
+    @RegisterExtension
+    static final ClusterExtension CLUSTER =
+        ClusterExtension.of(
+                TestClusterConfig.DEFAULT.withClient(
+                    client -> client.withKeyPrefix(prefix.orElseThrow())))
+            .withIsolation(Isolation.CLUSTER);
+
+    @BeforeEach
+    void setPrefix(TestInfo test) {
+      prefix = Optional.of(test.getDisplayName() + "/");
+    }
+
+    @AfterEach
+    void clearPrefix() {
+      prefix = Optional.empty();
+    }
+
+    @RepeatedTest(3)
+    void turnsThemOnHalfway(Client client, RepetitionInfo repetition) {
+      if (repetition.getCurrentRepetition() == 2) {
+        turnLoginsOn(client);
+      }
+      try (Client root = asRoot(client)) {
+        assertThat(root.kv().get("a").join().kvs()).isEmpty();
+      }
+    }
+  }
+
+  /** Only the clients that its tests create have a certificate. */
+  static class RequiresCertificates {
+    @RegisterExtension
+    static final ClusterExtension CLUSTER =
+        ClusterExtension.of(
+                TestClusterConfig.DEFAULT
+                    .withBackend(new Backend.InJvm())
+                    .withTls()
+                    .withServer(
+                        server ->
+                            server.withClientTls(
+                                server
+                                    .clientTls()
+                                    .withTrustedCa(TestCertificates.trustedCa())
+                                    .withRequiredCertificate(true))))
+            .withIsolation(Isolation.CLUSTER);
+
+    @RepeatedTest(2)
+    void connects(TestCluster cluster) {
+      ClientConfig config = ClientConfig.DEFAULT.withEndpoints(cluster.endpoints());
+      try (Client client = Client.connect(config.withTls(TestCertificates.client("anna")))) {
+        assertThat(client.kv().get("a").join().kvs()).isEmpty();
+      }
+    }
+  }
+
   private static List<String> logOf(Class<?> tests, int count) {
     ByteArrayOutputStream log = new ByteArrayOutputStream();
     PrintStream before = System.err;
@@ -95,7 +163,7 @@ class LoginWarningIT {
     }
     return log.toString(UTF_8)
         .lines()
-        .filter(line -> line.contains("logins are") || line.contains("a later test begins"))
+        .filter(line -> line.matches(".*(logins are|a later test begins|is unreachable).*"))
         .toList();
   }
 
@@ -111,5 +179,15 @@ class LoginWarningIT {
   void isQuietIfTheLaterTestsCanWork() {
     assertThat(logOf(FollowsTheAdvice.class, 3)).isEmpty();
     assertThat(logOf(DeclaresThem.class, 2)).isEmpty();
+  }
+
+  @Test
+  void doesNotNeedTheSettingsOfTheClientsBetweenTests() {
+    assertThat(logOf(HasSettingsForEachTest.class, 3)).isEmpty();
+  }
+
+  @Test
+  void doesNotConnectWhereItsClientCouldBeRefused() {
+    assertThat(logOf(RequiresCertificates.class, 2)).isEmpty();
   }
 }
