@@ -38,7 +38,9 @@ class WithoutClusterTest {
 
     assertThat(output)
         .contains("Orders' needs a Coordinator", "cornerstone.enabled=false")
-        .contains("@AutoConfigureTestCluster", "cornerstone.embedded.enabled=true");
+        .contains("@AutoConfigureTestCluster", "cornerstone.embedded.enabled=true")
+        // Without a group, since a release can have any.
+        .contains("dependency cornerstone-client-testkit", "add cornerstone-server-embedded");
   }
 
   @Test

@@ -62,7 +62,7 @@ public final class EmbeddedMembers {
         "io.cornerstone.server.EmbeddedServer", EmbeddedMembers.class.getClassLoader())) {
       throw new SetupException(
           "cornerstone.embedded.enabled is true, but the server is not on the class path.",
-          "Add the dependency io.cornerstone:cornerstone-server-embedded.");
+          "Add the dependency cornerstone-server-embedded.");
     }
     return USES.computeIfAbsent(settings, absent -> new Use(EmbeddedStart.start(settings)));
   }

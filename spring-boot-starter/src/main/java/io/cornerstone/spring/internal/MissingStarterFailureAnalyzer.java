@@ -29,7 +29,7 @@ final class MissingStarterFailureAnalyzer
           QueueListeners.class);
 
   private static final String IN_A_TEST =
-      "In a test, add @AutoConfigureTestCluster and the test dependency io.cornerstone:cornerstone-client-testkit.";
+      "In a test, add @AutoConfigureTestCluster and the test dependency cornerstone-client-testkit.";
 
   private final BeanFactory beans;
   private final Environment environment;
@@ -52,7 +52,7 @@ final class MissingStarterFailureAnalyzer
           need + ", which does not exist with cornerstone.enabled=false.",
           IN_A_TEST
               + " To run one instance without a server, replace cornerstone.enabled=false with"
-              + " cornerstone.embedded.enabled=true, and add io.cornerstone:cornerstone-server-embedded.",
+              + " cornerstone.embedded.enabled=true, and add cornerstone-server-embedded.",
           cause);
     }
     return new FailureAnalysis(

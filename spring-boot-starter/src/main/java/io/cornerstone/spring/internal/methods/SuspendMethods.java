@@ -26,7 +26,7 @@ final class SuspendMethods {
    */
   private static final List<Map.Entry<String, String>> JARS =
       List.of(
-          Map.entry(IMPLEMENTATION, "io.cornerstone:cornerstone-client-kotlin"),
+          Map.entry(IMPLEMENTATION, "cornerstone-client-kotlin"),
           Map.entry(
               "kotlinx.coroutines.reactor.MonoCoroutine",
               "org.jetbrains.kotlinx:kotlinx-coroutines-reactor"),

@@ -47,7 +47,7 @@ record ClusterCustomizer(AutoConfigureTestCluster settings) implements ContextCu
         "io.cornerstone.testkit.cluster.TestCluster", context.getClassLoader())) {
       throw new SetupException(
           "@AutoConfigureTestCluster needs the test kit, which is not on the class path.",
-          "Add the test dependency io.cornerstone:cornerstone-client-testkit.");
+          "Add the test dependency cornerstone-client-testkit.");
     }
     ContextCluster.open(settings).addTo(context);
   }
