@@ -22,7 +22,16 @@ updates:
         update-types: [version-update:semver-major, version-update:semver-minor]
       - dependency-name: org.jetbrains.kotlin*
         update-types: [version-update:semver-major, version-update:semver-minor]
-      - dependency-name: org.springframework*
+      # Spring has a rule for each group, so that spring-security-crypto, which we bundle, gets all updates.
+      - dependency-name: org.springframework:*
+        update-types: [version-update:semver-major, version-update:semver-minor]
+      - dependency-name: org.springframework.boot:*
+        update-types: [version-update:semver-major, version-update:semver-minor]
+      - dependency-name: org.springframework.cloud:*
+        update-types: [version-update:semver-major, version-update:semver-minor]
+      - dependency-name: org.springframework.integration:*
+        update-types: [version-update:semver-major, version-update:semver-minor]
+      - dependency-name: org.springframework.security:spring-security-core
         update-types: [version-update:semver-major, version-update:semver-minor]
       # Newer ones do not run on JDK 17.
       - dependency-name: com.google.errorprone:error_prone_core

@@ -54,7 +54,7 @@ jobs:
           fetch-depth: 0 # The releases are built from the history.
       - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
@@ -66,7 +66,7 @@ jobs:
       - uses: gradle/actions/setup-gradle@v5
         with:
           gradle-version: current
-      - uses: mamba-org/setup-micromamba@v2 # For the API server of Kubernetes.
+      - uses: mamba-org/setup-micromamba@v3 # For the API server of Kubernetes.
         with:
           init-shell: none
       - name: Run the checks
