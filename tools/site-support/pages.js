@@ -1,5 +1,5 @@
 // Builds the pages of the site from the Markdown of the checkout in the current folder.
-// Usage: node pages.js SOURCE_URL FOLDER VERSION, with Zensical on the PATH and the Javadoc in FOLDER/api. The result is FOLDER/site.
+// Usage: node pages.js SOURCE_URL FOLDER VERSION [GROUP], with Zensical on the PATH and the Javadoc in FOLDER/api. The result is FOLDER/site.
 //
 // Zensical reads one folder, so the pages are copied into FOLDER/docs, each with its path in the checkout.
 // Zensical checks the links between pages and their anchors. This script checks the links to other files.
@@ -8,6 +8,7 @@ import { spawnSync, execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { posix as path } from 'node:path';
 import process from 'node:process';
+import { published } from './published.js';
 
 /** @typedef {string | {[title: string]: string | Entry[]}} Entry A page, a link or a section of the navigation. */
 
@@ -18,7 +19,7 @@ const UNCHECKED_LINK = /\]\([^)\s]*\s.*|^\[[^\]]+\]: .*|<(?:a|img) .*/gm; // Wit
 const LIST_OR_TABLE = /^([-*] |\d+\. |\|)/;
 const JAVA_SOURCE = /\/src\/(?:main|simulation)\/java\/(.+)\.java$/;
 
-const [sourceUrl = '', folder = '', version = ''] = process.argv.slice(2);
+const [sourceUrl = '', folder = '', version = '', group = ''] = process.argv.slice(2);
 const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { encoding: 'utf8' })
   .split('\0')
   .filter((file) => existsSync(file));
@@ -96,7 +97,8 @@ function inZensicalsDialect(prose) {
 
 /** @param {string} page */
 function converted(page) {
-  const parts = read(page).split(CODE_BLOCK).map((part) => {
+  const text = group ? published(page, read(page), group, problems) : read(page);
+  const parts = text.split(CODE_BLOCK).map((part) => {
     if (part.startsWith('```')) {
       return `\n${part}\n`;
     }

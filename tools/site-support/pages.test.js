@@ -23,15 +23,18 @@ const checkouts = mkdtempSync(path.join(tmpdir(), 'site-'));
 
 after(() => rmSync(checkouts, { recursive: true }));
 
-/** @param {Record<string, string>} changes */
-function build(changes) {
+/**
+ * @param {Record<string, string>} changes
+ * @param {string} group
+ */
+function build(changes, group = '') {
   const cwd = mkdtempSync(path.join(checkouts, 'checkout-'));
   for (const [file, text] of Object.entries({ ...FILES, ...changes })) {
     mkdirSync(path.dirname(path.join(cwd, file)), { recursive: true });
     writeFileSync(path.join(cwd, file), `${text}\n`);
   }
   execFileSync('git', ['init', '--quiet'], { cwd });
-  const run = spawnSync(process.execPath, [SCRIPT, 'https://source.invalid/main/', 'target', '1.2.3'], { cwd, encoding: 'utf8' });
+  const run = spawnSync(process.execPath, [SCRIPT, 'https://source.invalid/main/', 'target', '1.2.3', group], { cwd, encoding: 'utf8' });
   const page = (/** @type {string} */ file) => readFileSync(path.join(cwd, 'target/site', file), 'utf8');
   return { status: run.status, output: run.stdout + run.stderr, page, frontPage: () => page('index.html') };
 }
@@ -88,6 +91,13 @@ test('a link of another form fails the build, since nothing would check it', () 
 
   assert.equal(status, 1);
   assert.match(output, /can be checked.*A\.java.*C\.java.*B\.java/s);
+});
+
+test('with a group, a changed passage on the install fails the build, since its advice would stay', () => {
+  const { status, output } = build({ 'README.md': 'Install the libraries first.' }, 'io.github.the-owner');
+
+  assert.equal(status, 1);
+  assert.match(output, /README.md: update tools\/site-support\/published.js/);
 });
 
 test('a page that no index lists fails the build', () => {
