@@ -40,8 +40,9 @@ import org.jspecify.annotations.Nullable;
  * keys that have a digit after {@code data/}. It still finds {@code data/locks/}.
  *
  * <p>The guess can step over a recipe. So the scan also looks at the keys of the leases in the
- * skipped range, which show the recipes that sessions are using. The page names each skipped range,
- * and a thorough search skips no run.
+ * skipped range, which show the recipes that sessions are using. It can still miss a recipe that
+ * has no leased key, or whose leases are not among those that {@link Sessions#leasedKeys} reads.
+ * The page names each skipped range, and a thorough search skips no run.
  */
 final class Scan {
   /**
@@ -50,13 +51,16 @@ final class Scan {
    */
   private static final int KEYS_PER_READ = 1_000;
 
-  /** Bounds the reads for one page. With more, a page would take longer and be short less often. */
+  /**
+   * Bounds the reads for one page. A higher limit would fill more pages, and let the caller wait
+   * longer.
+   */
   private static final int READS_MAX = 30;
 
   /**
    * Bounds the work of the server for one page. etcd counts the keys up to the end of a range
-   * whatever the limit, so the sum of these counts measures that work. While a million keys remain,
-   * a page ends after three or four reads.
+   * whatever the limit, so the sum of these counts measures that work. If about a million keys
+   * remain, a page ends after three or four reads.
    */
   private static final long COUNTED_MAX = 3_000_000;
 
@@ -85,7 +89,7 @@ final class Scan {
    */
   private @Nullable Bytes runStart;
 
-  /** The keys in the range that are attached to leases. They are read at the first skip. */
+  /** The result of {@link Sessions#leasedKeys} for the range. It is read at the first skip. */
   private @Nullable NavigableSet<Bytes> leasedKeys;
 
   private boolean isFull;

@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  *       not vanish for a moment when it gets a new session.
  * </ul>
  *
- * <p>A deleted instance is reported without waiting for a read.
+ * <p>The deletion of an instance is reported without waiting for a read.
  */
 final class InstanceKeys {
   private static final Logger LOG = LoggerFactory.getLogger(Service.class);

@@ -135,7 +135,7 @@ final class Subscription<T> implements Registration {
    * Finds out whether the compaction comes from a restore. It does if the revision has gone back. A
    * restore can also raise the revision, and begins a new Raft log. An entry of the log creates at
    * most one revision, so a growth by 1,000,000 with a log of 50 entries shows a restore too. The
-   * factor of two is a margin, since the revision and the log are not read at the same instant.
+   * factor of two is a margin, since the length of the log can come from a member that lags.
    */
   private CompletableFuture<Boolean> isRestored(WatchEnd.Compacted compacted, long revision) {
     long growth = revision - compacted.nextRevision();

@@ -21,8 +21,9 @@ import java.util.Deque;
  *       member is stalled.
  *   <li>{@link #delayNanos} counts only the waits that clients notice. It decides whether a stalled
  *       member may withdraw.
- *   <li>{@link #paceNanos} also counts waits that have ended recently. A stalled member asks the
- *       other voters for this time, to find out whether they are faster.
+ *   <li>{@link #paceNanos} counts the waits for the log and the apply thread, including those that
+ *       have ended recently. A stalled member asks the other voters for this time, to find out
+ *       whether they are faster.
  * </ul>
  *
  * <p>Suppose that a deletion in the log has hung for 5 s, and an entry has waited behind it for 2
@@ -32,7 +33,9 @@ final class OwnWaits {
   /**
    * The sync of the store and the installation of a snapshot can take long on a healthy member. So
    * their waits are divided by this factor: with a limit of 3 s, they are a stall only after 30 s.
-   * A higher factor would tolerate slower disks, and notice a hang later.
+   * A higher factor would tolerate slower disks, and notice a hang later. {@link StallWatch} also
+   * multiplies its limit by this factor for a slow apply thread, if the other voters report no
+   * pace.
    */
   static final int LONG_JOB_FACTOR = 10;
 
@@ -150,8 +153,8 @@ final class OwnWaits {
    *
    * <p>A slow disk is still slow while it has nothing to do. So after its end, the last write
    * counts for twice as long as it took. Suppose that this member and another one begin to write an
-   * entry together, and this member needs 4 s. It then reports at least 4 s until second 12. If the
-   * other member still waits by then, it really is three times slower, which is what {@link
+   * entry together, and this member needs 4 s. From then until second 12, it reports at least 4 s.
+   * If the other member still waits by then, it really is three times slower, which is what {@link
    * StallWatch} requires for a withdrawal.
    */
   long paceNanos() {

@@ -10,7 +10,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * <p><b>The rule.</b> Each {@link Use} may take three quarters of the room that the other uses
  * leave. So a flood of one use, such as watchers, leaves room for the rest, such as a stream that
  * renews leases. Suppose that the room is 100 MB, and the other uses hold 20 MB. Watchers can then
- * take 60 MB, and 20 MB stay free. Fixed limits for each use would waste most of the memory.
+ * take 60 MB, and 20 MB stay free. A larger fraction would admit more of one use, and leave less
+ * for the others.
  *
  * <p><b>The room.</b> Clients always have their {@linkplain MemoryBudget#clientShareBytes share} of
  * the budget. Beyond it, they <i>borrow</i> memory that the key index does not need yet, up to

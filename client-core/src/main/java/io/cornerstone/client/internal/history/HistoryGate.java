@@ -23,13 +23,15 @@ import java.util.function.Consumer;
  *   <li>The header has another cluster id.
  *   <li>Its revision is lower than one that the client saw before it opened the stream. The cluster
  *       may have been restored, or the member may only lag. A linearizable read decides that.
- *   <li>Its revision is far above the one at which the oldest user began. A restore may have raised
- *       it, or the cluster may only be busy. The length of the Raft log decides that.
+ *   <li>Its revision is more than {@link #REVISIONS_MIN} above the one at which the oldest user
+ *       began. A restore may have raised it, or the cluster may only be busy. The length of the
+ *       Raft log decides that.
  * </ul>
  *
  * <p>Suppose that the client has seen revision 500, and a new stream begins with 480. The gate
  * holds the messages back. If the read returns 503, the member only lags, and the messages pass. If
- * it returns 480 too, the history has changed, and the users of the stream end.
+ * it returns 480 too, the history has changed, and the users of the stream end. But if another
+ * endpoint still serves the known history, the stream only moves away from this one.
  *
  * <p>A member does not change its history while it runs, so only the first revision of a stream is
  * compared with what the client saw elsewhere. A member that lags therefore costs one read per

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A failed attempt is repeated if no server can have applied it. After an unknown outcome it is
  * repeated only if that does no harm, as for a read. A refusal ends the call, except for a few that
- * another attempt can overcome, such as those of an overloaded member or of an outdated token. If
- * any attempt of a write may have been applied, the call fails with an unknown outcome, even if the
+ * another attempt can overcome, such as those of an overloaded member or of an outdated token. If a
+ * write fails and any of its attempts may have been applied, its outcome is unknown, even if the
  * last attempt was refused.
  *
  * <p>An attempt that may be repeated usually gets half of the remaining time. So with a timeout of
@@ -46,8 +46,8 @@ final class UnaryCall<Q, P, R> {
   private static final long ATTEMPT_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   /**
-   * No retry starts with less time left than this. It would probably time out, and its timeout
-   * would replace the failure that names the cause.
+   * With less time left than this, a failed attempt is not repeated. The retry would probably time
+   * out, and its timeout would replace the failure that names the cause.
    */
   private static final long LAST_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 

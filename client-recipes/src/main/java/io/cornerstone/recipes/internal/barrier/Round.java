@@ -210,7 +210,8 @@ public final class Round {
 
   /**
    * Writes the mark, unless this member's key is gone or the mark of this round exists. In those
-   * cases it reads the mark, so the member learns its revision either way.
+   * cases it reads the stored mark to learn its revision. The entry completes either way, even if
+   * the key is gone and no member has written the mark of this round.
    */
   private void putMark() {
     Txn put =

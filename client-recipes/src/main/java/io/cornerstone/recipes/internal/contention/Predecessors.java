@@ -383,8 +383,8 @@ final class Predecessors {
       return rivals.subList(0, 1); // It waits, and writes its key again when it is admitted.
     }
     // The contender is blocked as long as more than `room` rivals exist, so one of any room + 1
-    // rivals has to leave. With 3 permits, a contender for one of them watches the 3 nearest
-    // rivals.
+    // rivals has to leave. With 3 permits, a contender for one of them that is far from the front
+    // watches the 3 nearest rivals.
     int watches = room + 1;
     boolean isFar =
         !areAllKnown()

@@ -32,8 +32,9 @@ import java.util.stream.Stream;
  *
  * <p>Work on a thread is an {@link Activity}, and work without a thread of its own is a future.
  * Closing does not wait for an activity that cannot end meanwhile. That is one on the closing
- * thread itself, one whose thread has died or has called {@code System.exit}, and a lock that a
- * task of a thread pool has taken and never unlocked.
+ * thread itself, or one whose thread has died or has called {@code System.exit}. If a task of a
+ * thread pool has taken a lock and never unlocked it, closing waits only until it interrupts the
+ * work, since a later task of that thread could still unlock.
  */
 public final class RunningWork {
   /**

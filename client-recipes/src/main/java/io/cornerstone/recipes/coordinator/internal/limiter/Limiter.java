@@ -35,11 +35,12 @@ import java.util.function.Supplier;
  * of waiting processes lie in the future, in the order of their reservations. While permits are
  * saved up, a busy process doubles its spans, so that slow requests do not limit the rate.
  *
- * <p>For example, at 100 permits a second the interval is 10 ms. Suppose that other processes have
- * reserved the next second, and eight callers of this process want one permit each. The process
- * reserves the 50 ms after that second, which is one {@linkplain #TURN_NANOS turn}, and grants five
- * permits, one at the end of each interval. It then reserves a span for the other three. With a
- * burst of 20, no second has more than 20 + 100 + 10 grants, of which the 10 are for the lateness.
+ * <p>For example, at 100 permits a second the interval is 10 ms. Suppose that eight callers of this
+ * process are waiting for one permit each when it reserves, and that other processes have reserved
+ * the next second. The process gets the 50 ms after that second, which is one {@linkplain
+ * #TURN_NANOS turn}, and grants five permits, one at the end of each interval. It then reserves a
+ * span for the other three. With a burst of 20, no second has more than 20 + 100 + 10 grants, of
+ * which the 10 are for the lateness.
  */
 public final class Limiter {
   /**

@@ -47,9 +47,9 @@ import org.jspecify.annotations.Nullable;
  * any      leave                                 LEFT
  * </pre>
  *
- * <p>A consumer may sleep only if its watcher reports all changes since its last read, or it could
- * miss an item. So one whose watcher has started after that read gets a turn at once, and reads
- * again; see {@link Coverage}.
+ * <p>A consumer that watches the queue may sleep only if its watcher reports all changes since its
+ * last read, or it could miss an item. So one whose watcher has started after that read gets a turn
+ * at once, and reads again; see {@link Coverage}.
  */
 public final class TakerLine implements LinePlace.Listener {
   /**

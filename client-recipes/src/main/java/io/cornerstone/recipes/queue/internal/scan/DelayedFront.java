@@ -54,15 +54,15 @@ public final class DelayedFront implements Registration {
   private static final long WIDTH_MILLIS_FIRST = 1_000;
 
   /**
-   * With a greater width, a read covers the rest of the folder. So the search ends if that is
-   * empty.
+   * With a greater width, a read covers the rest of the folder. So the search for items ends even
+   * if the folder is empty.
    */
   private static final long WIDTH_MILLIS_MAX = Duration.ofDays(365).toMillis();
 
   /**
    * A queue's read reaches back by this much before the time of its last read. So it finds a new
-   * item without waiting for the event, even if the put was slow or the clock of its writer is
-   * behind. A longer time would cover more deleted keys.
+   * item without waiting for the event, even if a slow put or the clock of its writer has made its
+   * due time up to this much too old. A longer time would cover more deleted keys.
    */
   private static final long LAG_MILLIS = 1_000;
 
