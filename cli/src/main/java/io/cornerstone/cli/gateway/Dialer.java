@@ -17,14 +17,15 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens connections to one endpoint without blocking an event loop. If a lookup fails, it uses the
- * addresses of a recent one, so that a short failure of DNS is no outage. Thread-safe.
+ * Opens connections to one endpoint without blocking an event loop. If a lookup fails or is slow,
+ * it uses the addresses of a recent one, so that a short failure of DNS is no outage. Thread-safe.
  */
 final class Dialer {
   /** Finds the addresses of the endpoint; may block. */
@@ -35,6 +36,9 @@ final class Dialer {
 
   /** As long as the JVM's default cache. An older address may belong to another host by now. */
   private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+  /** The wait for a lookup if there are recent addresses. Clients have deadlines of their own. */
+  static final long PATIENCE_MILLIS = 100;
 
   private record Found(List<InetSocketAddress> addresses, long atNanos) {}
 
@@ -75,19 +79,39 @@ final class Dialer {
   /** Tries each address of the endpoint. The socket belongs to the loop and does not read yet. */
   Future<SocketChannel> dial(EventLoop loop) {
     final Promise<SocketChannel> result = loop.newPromise();
-    final Future<List<InetSocketAddress>> addresses = addresses(loop);
+    final Future<List<InetSocketAddress>> addresses = freshOrRecent(loop);
     addresses.addListener(
         resolved -> {
-          final Found last = lastFound;
           if (resolved.isSuccess()) {
             connect(loop, addresses.getNow().iterator(), result);
-          } else if (last != null && clock.read() - last.atNanos() < KEPT_NANOS) {
-            connect(loop, last.addresses().iterator(), result);
           } else {
             result.setFailure(resolved.cause());
           }
         });
     return result;
+  }
+
+  private Future<List<InetSocketAddress>> freshOrRecent(EventLoop loop) {
+    final Promise<List<InetSocketAddress>> chosen = loop.newPromise();
+    final Future<List<InetSocketAddress>> fresh = addresses(loop);
+    fresh.addListener(
+        resolved -> {
+          if (resolved.isSuccess()) {
+            chosen.trySuccess(fresh.getNow());
+          } else {
+            recent().ifPresentOrElse(chosen::trySuccess, () -> chosen.tryFailure(resolved.cause()));
+          }
+        });
+    final Future<?> patience =
+        loop.schedule(
+            () -> recent().ifPresent(chosen::trySuccess), PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+    return chosen.addListener(done -> patience.cancel(false));
+  }
+
+  private Optional<List<InetSocketAddress>> recent() {
+    return Optional.ofNullable(lastFound)
+        .filter(last -> clock.read() - last.atNanos() < KEPT_NANOS)
+        .map(Found::addresses);
   }
 
   private Future<List<InetSocketAddress>> addresses(EventLoop loop) {

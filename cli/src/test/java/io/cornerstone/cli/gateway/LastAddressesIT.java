@@ -32,6 +32,7 @@ class LastAddressesIT {
   private ServerSocket second;
   private Dialer dialer;
   private List<InetSocketAddress> records = List.of();
+  private boolean isHanging;
   private volatile long seconds;
 
   @BeforeEach
@@ -45,10 +46,9 @@ class LastAddressesIT {
             return TimeUnit.SECONDS.toNanos(seconds);
           }
         };
-    dialer = new Dialer(this::resolve, lookups::add, Duration.ofSeconds(1), clock);
+    dialer = new Dialer(this::resolve, this::execute, Duration.ofHours(1), clock);
     records = List.of(address(first));
     dialer.prepare(loops.next());
-    lookups.remove().run();
   }
 
   @AfterEach
@@ -80,8 +80,31 @@ class LastAddressesIT {
   }
 
   @Test
-  void usesThemWhileALookupHangs() {
-    assertReaches(dialer.dial(loops.next()).awaitUninterruptibly(), first);
+  void usesThemLongBeforeAHangingLookupTimesOut() {
+    isHanging = true;
+
+    assertReaches(dial(), first);
+  }
+
+  @Test
+  void waitsForASlowLookupIfTheyAreTooOld() throws InterruptedException {
+    seconds = 30;
+    records = List.of(address(second));
+    isHanging = true;
+
+    Future<SocketChannel> socket = dialer.dial(loops.next());
+    // The only loop runs its timers in order, so the patience of the dialer ends first.
+    loops.schedule(lookups.remove(), 2 * Dialer.PATIENCE_MILLIS, TimeUnit.MILLISECONDS).sync();
+
+    assertReaches(done(socket), second);
+  }
+
+  private void execute(Runnable lookup) {
+    if (isHanging) {
+      lookups.add(lookup);
+    } else {
+      lookup.run();
+    }
   }
 
   private List<InetSocketAddress> resolve() throws IOException {
@@ -92,9 +115,12 @@ class LastAddressesIT {
   }
 
   private Future<SocketChannel> dial() {
-    Future<SocketChannel> socket = dialer.dial(loops.next());
-    lookups.remove().run();
-    return socket.awaitUninterruptibly();
+    return done(dialer.dial(loops.next()));
+  }
+
+  private static Future<SocketChannel> done(Future<SocketChannel> socket) {
+    assertThat(socket.awaitUninterruptibly(20, TimeUnit.SECONDS)).as("the dial has ended").isTrue();
+    return socket;
   }
 
   private static void assertReaches(Future<SocketChannel> socket, ServerSocket member) {
