@@ -23,7 +23,7 @@ spec:
     - {name: client, port: 2379, appProtocol: tcp}
     - {name: peer, port: 2380, appProtocol: tcp}
 ---
-# After a lost majority no pod is ready, so this budget blocks every drain until you recover the cluster.
+# After a lost quorum no pod is ready, so this budget blocks every drain until you recover the cluster.
 # That protects the last copy of the data: do not set unhealthyPodEvictionPolicy to AlwaysAllow.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
