@@ -49,7 +49,7 @@ class IgnoredPropertiesIT {
         "embedded.enabled=true",
         "embedded.secret.file=hush",
         "ssl.bundle.pem.etcd.truststore.certificate=hush",
-        "password.file=hush",
+        "password.file=hush${cornerstone.password.file}", // A circular placeholder.
         "token[0]=hush",
         "sessionTtl.seconds=5",
         "background.enabled.jobs=false",
@@ -75,6 +75,7 @@ class IgnoredPropertiesIT {
         "discovery.metadata.zone.name=east",
         "integration.leader.roles[0]=a",
         "password.file=",
+        "token.file=${NOT_SET_ANYWHERE:}",
         "embedded.enabled=false",
         "embedded.secret.file=hush",
         NEXT_SECRET);

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.BoundConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -129,6 +131,7 @@ public final class PropertyNames {
     for (ConfigurationPropertyName name : new LinkedHashSet<>(names(context.getEnvironment()))) {
       if (findMismatch(name) instanceof BelowSetting below
           && (bound == null || bound.get(name) == null)
+          && !resolvesToNothing(context.getEnvironment(), name)
           && (hasMember || !ROOT.append("embedded").isAncestorOf(name))
           && (hasOurClient || !isOfOurClient(below.setting().toString()))) {
         LOG.warn(
@@ -136,6 +139,16 @@ public final class PropertyNames {
             name,
             below.setting());
       }
+    }
+  }
+
+  /** Whether the value is a placeholder with an empty result, such as {@code ${FILE:}}. */
+  private static boolean resolvesToNothing(
+      Environment environment, ConfigurationPropertyName name) {
+    try {
+      return Binder.get(environment).bind(name, Bindable.of(String.class)).orElse("").isBlank();
+    } catch (BindException e) {
+      return false; // Nothing reads this property, so a wrong placeholder must not fail the start.
     }
   }
 
