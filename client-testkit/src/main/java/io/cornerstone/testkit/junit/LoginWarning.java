@@ -1,20 +1,20 @@
 package io.cornerstone.testkit.junit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
-import io.cornerstone.client.EtcdException;
-import io.cornerstone.client.internal.GrpcClient;
-import io.cornerstone.client.kv.GetOptions;
-import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.tap.Warnings;
-import java.time.Duration;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URL;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoginWarning {
   /** The longest delay of a test whose cluster does not answer. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final int TIMEOUT_MILLIS = 2_000;
+
+  /** A serializable read needs no quorum, and adds no entry to the log. */
+  private static final String READ = "{\"key\":\"AA==\",\"serializable\":true}";
 
   private final TestClusterConfig config;
 
@@ -49,7 +52,7 @@ final class LoginWarning {
     if (test == null || hasFoundLogins || config.accessControl()) {
       return;
     }
-    hasFoundLogins = requiresLogin(cluster.endpoints());
+    hasFoundLogins = cluster.endpoints().stream().limit(1).anyMatch(LoginWarning::requiresLogin);
     if (hasFoundLogins && clientsLackLogin(cluster.endpoints())) {
       Warnings.log(
           ("logins are still on after the test %s, so the later tests on its cluster fail with"
@@ -62,22 +65,32 @@ final class LoginWarning {
   }
 
   /**
-   * Asks with default settings, since those of the class may be valid only while a test runs. Does
-   * not ask a cluster with TLS, which may require a certificate that only the tests have. A
-   * serializable read needs no quorum, and adds no entry to the log.
+   * Sends a read without a login to the JSON gateway. A client would cost each test a new gRPC
+   * channel, and the settings of the class may be valid only while a test runs. Does not ask a
+   * member with TLS, which may require a certificate that only the tests have.
    */
-  private static boolean requiresLogin(List<String> endpoints) {
-    if (!endpoints.stream().allMatch(endpoint -> endpoint.startsWith("http://"))) {
+  private static boolean requiresLogin(String endpoint) {
+    if (!endpoint.startsWith("http://")) {
       return false;
     }
-    ClientConfig plain = ClientConfig.DEFAULT.withEndpoints(endpoints);
-    try (Client client = GrpcClient.start(plain.withCallbackExecutor(Runnable::run))) {
-      Waiting.join(
-          client.kv().withTimeout(TIMEOUT).get("logins", GetOptions.DEFAULT.withSerializable()));
-      return false;
-    } catch (CompletionException e) {
-      return e.getCause() instanceof EtcdException refusal
-          && refusal.error().equals(Optional.of(EtcdError.USER_EMPTY));
+    try {
+      URL range = URI.create(endpoint).resolve("/v3/kv/range").toURL();
+      HttpURLConnection call = (HttpURLConnection) range.openConnection(Proxy.NO_PROXY);
+      try {
+        call.setConnectTimeout(TIMEOUT_MILLIS);
+        call.setReadTimeout(TIMEOUT_MILLIS);
+        call.setRequestProperty("Connection", "close");
+        call.setDoOutput(true);
+        call.getOutputStream().write(READ.getBytes(UTF_8));
+        InputStream error =
+            call.getResponseCode() == HttpURLConnection.HTTP_OK ? null : call.getErrorStream();
+        return error != null
+            && new String(error.readAllBytes(), UTF_8).contains(EtcdError.USER_EMPTY.message());
+      } finally {
+        call.disconnect();
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      return false; // The warning is only advice, and must not fail a test.
     }
   }
 
