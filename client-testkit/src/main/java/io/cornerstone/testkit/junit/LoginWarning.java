@@ -9,11 +9,10 @@ import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.tap.Warnings;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
+import java.net.Socket;
 import java.net.URI;
-import java.net.URL;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +26,12 @@ final class LoginWarning {
 
   /** A serializable read needs no quorum, and adds no entry to the log. */
   private static final String READ = "{\"key\":\"AA==\",\"serializable\":true}";
+
+  /** Not sent with {@code HttpURLConnection}, whose JVM-wide settings belong to the tests. */
+  private static final String REQUEST =
+      "POST /v3/kv/range HTTP/1.1\r\nHost: %s\r\nConnection: close\r\nContent-Length: %s\r\n\r\n%s";
+
+  private static final int ANSWER_BYTES_MAX = 4_096;
 
   private final TestClusterConfig config;
 
@@ -73,22 +78,14 @@ final class LoginWarning {
     if (!endpoint.startsWith("http://")) {
       return false;
     }
-    try {
-      URL range = URI.create(endpoint).resolve("/v3/kv/range").toURL();
-      HttpURLConnection call = (HttpURLConnection) range.openConnection(Proxy.NO_PROXY);
-      try {
-        call.setConnectTimeout(TIMEOUT_MILLIS);
-        call.setReadTimeout(TIMEOUT_MILLIS);
-        call.setRequestProperty("Connection", "close");
-        call.setDoOutput(true);
-        call.getOutputStream().write(READ.getBytes(UTF_8));
-        InputStream error =
-            call.getResponseCode() == HttpURLConnection.HTTP_OK ? null : call.getErrorStream();
-        return error != null
-            && new String(error.readAllBytes(), UTF_8).contains(EtcdError.USER_EMPTY.message());
-      } finally {
-        call.disconnect();
-      }
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      URI member = URI.create(endpoint);
+      socket.connect(new InetSocketAddress(member.getHost(), member.getPort()), TIMEOUT_MILLIS);
+      socket.setSoTimeout(TIMEOUT_MILLIS);
+      String request = REQUEST.formatted(member.getHost(), READ.length(), READ);
+      socket.getOutputStream().write(request.getBytes(UTF_8));
+      byte[] answer = socket.getInputStream().readNBytes(ANSWER_BYTES_MAX);
+      return new String(answer, UTF_8).contains(EtcdError.USER_EMPTY.message());
     } catch (IOException | IllegalArgumentException e) {
       return false; // The warning is only advice, and must not fail a test.
     }

@@ -13,7 +13,11 @@ import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.net.CookieHandler;
+import java.net.CookieManager;
+import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -184,6 +188,23 @@ class LoginWarningIT {
   @Test
   void doesNotNeedTheSettingsOfTheClientsBetweenTests() {
     assertThat(logOf(HasSettingsForEachTest.class, 3)).isEmpty();
+  }
+
+  @Test
+  void doesNotUseTheHttpHandlersOfTheJvm() {
+    CookieHandler before = CookieHandler.getDefault();
+    CookieHandler.setDefault(
+        new CookieManager() {
+          @Override
+          public Map<String, List<String>> get(URI uri, Map<String, List<String>> headers) {
+            throw new AssertionError("no test has asked for " + uri);
+          }
+        });
+    try {
+      assertThat(logOf(FollowsTheAdvice.class, 3)).isEmpty();
+    } finally {
+      CookieHandler.setDefault(before);
+    }
   }
 
   @Test
