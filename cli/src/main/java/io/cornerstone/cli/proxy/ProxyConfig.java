@@ -277,7 +277,7 @@ public final class ProxyConfig {
             && url.getPort() >= 0
             && url.getPort() <= PORT_MAX,
         refusal + "expected a host and a port");
-    return URI.create(Endpoints.withoutUserInfo(url.toString()));
+    return URI.create(url.getScheme() + "://" + url.getHost() + ":" + url.getPort());
   }
 
   private static void checkDuration(String name, Duration value) {

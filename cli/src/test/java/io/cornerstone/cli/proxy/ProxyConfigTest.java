@@ -1,5 +1,6 @@
 package io.cornerstone.cli.proxy;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.fail;
 
@@ -27,5 +28,12 @@ class ProxyConfigTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ProxyConfig.DEFAULT.withMemberTls(tls))
         .withMessageContaining("protocols");
+  }
+
+  @Test
+  void aUrlToListenOnKeepsOnlyItsSchemeHostAndPort() {
+    assertThat(ProxyConfig.listenUrl("http://root:hush@[::1]:1")).hasToString("http://[::1]:1");
+    assertThat(ProxyConfig.listenUrl("http://a:1?hush@b:2")).hasToString("http://a:1");
+    assertThat(ProxyConfig.listenUrl("https://a:1#hush@b:2")).hasToString("https://a:1");
   }
 }
