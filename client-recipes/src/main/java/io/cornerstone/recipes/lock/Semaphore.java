@@ -183,6 +183,11 @@ public final class Semaphore {
     }
 
     @Override
+    public boolean canChange() {
+      return true;
+    }
+
+    @Override
     public Registration onChange(Runnable action) {
       return limits.onChange(name, action);
     }

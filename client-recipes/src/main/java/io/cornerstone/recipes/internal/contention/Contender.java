@@ -164,7 +164,9 @@ final class Contender<T> {
       listeners.add(session.onEnded(last -> steps.execute(() -> fail(session.expired()))));
     }
     if (whenBlocked == null) {
-      listeners.add(queues.onRuleChange(() -> result.dispatch(this::noticeRuleChange)));
+      if (queues.currentRule().canChange()) {
+        listeners.add(queues.onRuleChange(() -> result.dispatch(this::noticeRuleChange)));
+      }
       enter();
     } else if (adoptRule()) {
       probe();
@@ -189,6 +191,9 @@ final class Contender<T> {
   /** Returns false if the request has failed instead, since it would block all later ones. */
   private boolean adoptRule() {
     QueueRule rule = queues.currentRule();
+    if (!rule.canChange()) {
+      return !isOver();
+    }
     rule.excess().ifPresent(this::fail);
     if (queues.adopt(rule)) {
       keys.forEach(key -> key.setValue(rule.value()));
@@ -406,12 +411,16 @@ final class Contender<T> {
 
   private void moveTo(State next) {
     state = next;
-    queues.positions().forEach(QueuePosition::close);
+    for (QueuePosition position : queues.positions()) {
+      position.close();
+    }
     if (deadlockCheck != null) {
       deadlockCheck.close();
     }
     if (isOver()) {
-      listeners.forEach(Registration::close);
+      for (Registration listener : listeners) {
+        listener.close();
+      }
     }
   }
 

@@ -70,6 +70,11 @@ public interface QueueRule {
     return 1;
   }
 
+  /** Whether the number of {@link #permits} can change. If not, contenders skip that work. */
+  default boolean canChange() {
+    return false;
+  }
+
   /** Returns this rule, or its successor if the number of {@link #permits} was changed. */
   default QueueRule current() {
     return this;

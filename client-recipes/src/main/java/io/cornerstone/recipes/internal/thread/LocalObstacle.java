@@ -12,6 +12,10 @@ public sealed interface LocalObstacle {
    */
   String describe(String lock, String instanceName);
 
+  static LocalObstacle heldBy(Thread thread) {
+    return new Holder(thread);
+  }
+
   /** A thread that holds the lock exclusively. */
   record Holder(Thread thread) implements LocalObstacle {
     @Override

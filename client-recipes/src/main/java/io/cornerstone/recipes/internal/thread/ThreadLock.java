@@ -222,7 +222,7 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
     return owners.byThread.values().stream()
         .filter(owner -> owner.isExclusive && source.hold(owner.acquisition).isHeld())
         .findAny()
-        .map(owner -> new LocalObstacle.Holder(owner.thread));
+        .map(owner -> LocalObstacle.heldBy(owner.thread));
   }
 
   @Override
