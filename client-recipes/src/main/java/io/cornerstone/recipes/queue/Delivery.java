@@ -118,7 +118,8 @@ public interface Delivery<T> extends Hold {
    * was acknowledged, given back or lost.
    *
    * <p>A handler, or the work in {@link #call}, can be interrupted a second before the end, or a
-   * quarter of this time if that is less. So extend again before three quarters have passed. If the new end is earlier than the old one, the interrupt can come as late as that end.
+   * quarter of this time if that is less. So extend again before three quarters have passed. If the
+   * new end is earlier than the old one, the interrupt can come as late as that end.
    *
    * @throws IllegalArgumentException if the time is not positive
    */
