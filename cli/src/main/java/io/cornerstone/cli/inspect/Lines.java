@@ -88,13 +88,12 @@ final class Lines {
     List<RecipeKind> both = earlier.stream().filter(now::contains).toList();
     List<RecipeKind> kinds = both.isEmpty() ? now : both;
     int permits = kinds.get(0) == SEMAPHORE ? lines.permits().orElse(1) : 0;
-    List<Participant> participants = lines.participants(kinds, permits);
     return Optional.of(
         new Recipe.Line(
             id,
             kinds,
-            participants,
-            kinds.get(0) == SEMAPHORE ? permitsOfWaiters(participants).orElse(permits) : 0,
+            lines.participants(kinds, permits),
+            permits,
             keys.isComplete(),
             keys.revision()));
   }
@@ -167,15 +166,7 @@ final class Lines {
     return firstKeys().stream().flatMap(kv -> permitsOf(kv).stream()).max(Integer::compare);
   }
 
-  /** After a change at run time, the waiters have the new number, and the holders the old one. */
-  private static Optional<Integer> permitsOfWaiters(List<Participant> participants) {
-    return participants.stream()
-        .filter(one -> one.role() == Role.WAITER)
-        .flatMap(waiter -> permitsOf(waiter.key()).stream())
-        .max(Integer::compare);
-  }
-
-  private static Optional<Integer> permitsOf(KeyValue kv) {
+  static Optional<Integer> permitsOf(KeyValue kv) {
     return Optional.of(kv.value())
         .filter(value -> value.startsWith(KeyParts.PERMITS))
         .map(KeyParts::permits)

@@ -54,8 +54,7 @@ public sealed interface Recipe {
   /**
    * A lock, read-write lock, semaphore, election, group, service or double barrier.
    *
-   * @param permits of a semaphore: the highest number of its waiters, or else of its holders; 0 for
-   *     the others
+   * @param permits of a semaphore: the highest number of its contenders; 0 for the others
    */
   record Line(
       RecipeId id,
@@ -64,7 +63,18 @@ public sealed interface Recipe {
       int permits,
       boolean isComplete,
       long revision)
-      implements Recipe {}
+      implements Recipe {
+    /**
+     * The highest number of the waiters, if it is below {@link #permits}. After a change at run
+     * time, the waiters have the new number, and the holders the old one.
+     */
+    public Optional<Integer> lowerPermitsOfWaiters() {
+      return waiters().stream()
+          .flatMap(waiter -> Lines.permitsOf(waiter.key()).stream())
+          .max(Integer::compare)
+          .filter(highest -> highest < permits);
+    }
+  }
 
   /**
    * A work queue.

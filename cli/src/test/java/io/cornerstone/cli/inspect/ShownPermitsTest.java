@@ -2,6 +2,7 @@ package io.cornerstone.cli.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.cli.ctl.recipes.RecipeText;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
@@ -40,27 +41,36 @@ class ShownPermitsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3 3 3 1 1, 1, 3",
-    "3 3 3 1 2, 2, 3",
-    "1 3 3 3,   3, 3",
-    "3 2,       3, 2",
-    "3 1 lock lock, 1, 2",
-    "2 2 lock,  2, 2"
+    "3 3 3 1 1,     3, 1, 3",
+    "3 3 3 1 2,     3, 2, 3",
+    "1 3 3 3,       3,  , 3",
+    "3 2,           3,  , 2",
+    "3 1 lock lock, 3, 1, 2",
+    "2 2 lock,      2,  , 2"
   })
-  void itIsTheHighestOfTheWaitersOrElseOfTheHolders(String numbers, int shown, int holders) {
+  void theJsonHasTheHighestNumberAndTheWaitersMayHaveALowerOne(
+      String numbers, int highest, Integer ofWaiters, int holders) {
     Recipe.Line line = queue(numbers);
 
-    assertThat(line.permits()).isEqualTo(shown);
+    assertThat(RecipeJson.of(line).get("permits").getAsInt()).isEqualTo(highest);
+    assertThat(line.lowerPermitsOfWaiters()).isEqualTo(Optional.ofNullable(ofWaiters));
     assertThat(line.holders()).hasSize(holders);
   }
 
   @Test
-  void itFollowsAWaiterThatStoresANewNumber() {
-    assertThat(queue("2 2 2").permits()).isEqualTo(2);
+  void theTextFollowsAWaiterThatStoresANewNumber() {
+    assertThat(text(queue("2 2 2")))
+        .contains("2 of 2 permits held, 1 waiting")
+        .doesNotContain("limit");
 
     put(3, "1");
 
-    assertThat(timeline.current().orElseThrow().permits()).isEqualTo(1);
+    assertThat(text(timeline.current().orElseThrow()))
+        .contains("2 of 2 permits held, 1 waiting under a limit of 1");
     assertThat(timeline.handOvers()).hasSize(2);
+  }
+
+  private static String text(Recipe recipe) {
+    return new RecipeText(Instant.EPOCH, false).details(recipe);
   }
 }

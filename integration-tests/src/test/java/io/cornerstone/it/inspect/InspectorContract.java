@@ -162,7 +162,7 @@ abstract class InspectorContract {
 
     Recipe pool = awaitParticipants("resized", 3);
 
-    assertThat(((Recipe.Line) pool).permits()).as("the number of the waiter").isEqualTo(1);
+    assertThat(((Recipe.Line) pool).permits()).isEqualTo(3);
     assertThat(pool.holders()).hasSize(2).last().returns(raised.key(), last -> last.key().key());
   }
 

@@ -61,6 +61,9 @@ final class RecipeCalls {
   private static JsonObject json(Viewer viewer, Recipe recipe, int participantsMax) {
     JsonObject json = RecipeJson.of(recipe, participantsMax);
     json.addProperty("keys", KeyText.format(recipe.id().range().key())); // Where its keys start.
+    if (recipe instanceof Recipe.Line line) {
+      line.lowerPermitsOfWaiters().ifPresent(lower -> json.addProperty("permits", lower));
+    }
     if (recipe instanceof Recipe.Queue) {
       viewer.rates(recipe.id()).ifPresent(rates -> json.add("rates", RecipeJson.of(rates)));
     }

@@ -92,11 +92,15 @@ public final class RecipeText {
       case LOCK -> "held by " + who(holders.get(0)) + waiting;
       case ELECTION -> "led by " + who(holders.get(0)) + waiting;
       case SEMAPHORE ->
-          "%d of %d permits held%s"
+          "%d of %d permits held%s%s"
               .formatted(
                   holders.stream().mapToInt(Participant::permits).sum(),
                   ((Recipe.Line) recipe).permits(),
-                  waiting);
+                  waiting,
+                  ((Recipe.Line) recipe)
+                      .lowerPermitsOfWaiters()
+                      .map(limit -> " under a limit of " + limit)
+                      .orElse(""));
       case READ_WRITE_LOCK ->
           (holders.get(0).mode().equals("write")
                   ? "written by " + who(holders.get(0))
