@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.testkit.host.Directories;
+import io.cornerstone.testkit.tap.LoginSwitches;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -52,7 +53,7 @@ final class Restores {
     require(revisionIncrease > 0 ? Capability.IN_JVM : Capability.DATA_DIR);
     whileDown(
         member -> {
-          member.deleteData();
+          deleteData(member);
           if (member instanceof JvmMember inJvm) {
             inJvm.restore(backup.directory().resolve(SNAPSHOT), revisionIncrease);
           } else {
@@ -63,13 +64,18 @@ final class Restores {
 
   void wipe() {
     require(Capability.DATA_DIR);
-    whileDown(TestMember::deleteData);
+    whileDown(Restores::deleteData);
     cluster.protect();
   }
 
   /** Deletes the backups. */
   void close() {
     MemberGroup.forAll(backups, backup -> Directories.delete(backup.directory()));
+  }
+
+  private static void deleteData(TestMember member) {
+    member.deleteData();
+    LoginSwitches.forget(member.ownEndpoint());
   }
 
   private void whileDown(Consumer<TestMember> change) {

@@ -12,6 +12,7 @@ import io.cornerstone.testkit.event.EventLog;
 import io.cornerstone.testkit.host.Ports;
 import io.cornerstone.testkit.host.StandaloneJar;
 import io.cornerstone.testkit.tap.ClientTap;
+import io.cornerstone.testkit.tap.LoginSwitches;
 import io.cornerstone.testkit.wire.Lanes;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -238,6 +239,7 @@ public final class TestCluster implements AutoCloseable {
     if (!(member instanceof RemoteMember)) {
       ownEndpoints.add(member.ownEndpoint());
     }
+    LoginSwitches.forget(member.ownEndpoint());
   }
 
   /** Changes which members belong to the cluster. */

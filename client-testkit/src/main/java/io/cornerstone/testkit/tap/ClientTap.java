@@ -88,7 +88,7 @@ public final class ClientTap implements ChannelWrapper {
   }
 
   /** Returns the same text for all ways to reach a server, also through proxies of the kit. */
-  private static String serverAt(String address) {
+  static String serverAt(String address) {
     Matcher parts = ADDRESS.matcher(address);
     if (!parts.matches()) {
       return address;
@@ -105,7 +105,7 @@ public final class ClientTap implements ChannelWrapper {
 
   @Override
   public ManagedChannel wrap(String address, ManagedChannel channel) {
-    servers.computeIfAbsent(address, ClientTap::serverAt);
-    return new TappedChannel(channel, replies, () -> closedAddresses.contains(address));
+    String server = servers.computeIfAbsent(address, ClientTap::serverAt);
+    return new TappedChannel(channel, server, replies, () -> closedAddresses.contains(address));
   }
 }

@@ -14,12 +14,15 @@ import org.jspecify.annotations.Nullable;
 /** A channel whose replies can wait, and which sends nothing once its cluster is closed. */
 final class TappedChannel extends ManagedChannel {
   private final ManagedChannel channel;
+  private final String server;
   private final HeldReplies held;
   private final BooleanSupplier isClusterClosed;
   private volatile boolean isStopped;
 
-  TappedChannel(ManagedChannel channel, HeldReplies held, BooleanSupplier isClusterClosed) {
+  TappedChannel(
+      ManagedChannel channel, String server, HeldReplies held, BooleanSupplier isClusterClosed) {
     this.channel = channel;
+    this.server = server;
     this.held = held;
     this.isClusterClosed = isClusterClosed;
   }
@@ -28,7 +31,11 @@ final class TappedChannel extends ManagedChannel {
   public <Q, P> ClientCall<Q, P> newCall(MethodDescriptor<Q, P> method, CallOptions options) {
     return isClusterClosed.getAsBoolean()
         ? new UnsentCall<>()
-        : new TappedCall<>(channel.newCall(method, options), method, this, held);
+        : new TappedCall<>(
+            LoginSwitches.noting(channel.newCall(method, options), method, server),
+            method,
+            this,
+            held);
   }
 
   /** Returns whether the client has closed the channel. It then waits for the end of its calls. */

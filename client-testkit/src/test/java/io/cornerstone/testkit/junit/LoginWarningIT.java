@@ -12,10 +12,13 @@ import io.cornerstone.testkit.cluster.TestCertificates;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.CookieHandler;
 import java.net.CookieManager;
 import java.net.URI;
+import java.net.URL;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -156,6 +159,91 @@ class LoginWarningIT {
     }
   }
 
+  /** Each call goes to another member. */
+  @WithCluster(members = 3)
+  @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+  static class SwitchesThemAtTwoMembers {
+    private static ClientConfig at(TestCluster cluster, int member) {
+      return ClientConfig.DEFAULT.withEndpoints(List.of(cluster.member(member).endpoint()));
+    }
+
+    @Test
+    @Order(1)
+    void turnsThemOnAndOff(TestCluster cluster) {
+      try (Client first = Client.connect(at(cluster, 0))) {
+        turnLoginsOn(first);
+      }
+      try (Client second = Client.connect(at(cluster, 1))) {
+        cluster.await(
+            "logins at the second member",
+            () -> second.kv().get("a").handle((found, refusal) -> refusal != null).join());
+        try (Client root = asRoot(second)) {
+          root.auth().disable().join();
+        }
+      }
+      cluster.awaitAllApplied();
+    }
+
+    @Test
+    @Order(2)
+    void needsNoLogin(Client client) {
+      assertThat(client.kv().get("a").join().kvs()).isEmpty();
+    }
+  }
+
+  @WithCluster(isolation = Isolation.CLUSTER)
+  @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+  static class EndsUpWithoutThem {
+    @Test
+    @Order(1)
+    void isRefused(Client client) {
+      assertThatThrownBy(client.auth().enable()::join).hasMessageContaining("root user");
+    }
+
+    @Test
+    @Order(2)
+    void wipesTheData(TestCluster cluster, Client client) {
+      turnLoginsOn(client);
+      cluster.faults().wipeAll();
+    }
+
+    @Test
+    @Order(3)
+    void needsNoLogin(Client client) {
+      assertThat(client.kv().get("a").join().kvs()).isEmpty();
+    }
+  }
+
+  static class CountsReads {
+    @RegisterExtension
+    static final ClusterExtension CLUSTER =
+        ClusterExtension.of(TestClusterConfig.DEFAULT.withBackend(new Backend.InJvm()))
+            .withIsolation(Isolation.CLUSTER);
+
+    @RepeatedTest(3)
+    void findsNone(TestCluster cluster) throws IOException {
+      URL metrics = URI.create(cluster.endpoints().get(0) + "/metrics").toURL();
+      try (InputStream text = metrics.openStream()) {
+        assertThat(new String(text.readAllBytes(), UTF_8).lines())
+            .contains("etcd_mvcc_range_total 0");
+      }
+    }
+  }
+
+  static class LeavesThemOnWithTls {
+    @RegisterExtension
+    static final ClusterExtension CLUSTER =
+        ClusterExtension.of(TestClusterConfig.DEFAULT.withBackend(new Backend.InJvm()).withTls())
+            .withIsolation(Isolation.CLUSTER);
+
+    @RepeatedTest(2)
+    void turnsThemOnFirst(Client client, RepetitionInfo repetition) {
+      if (repetition.getCurrentRepetition() == 1) {
+        turnLoginsOn(client);
+      }
+    }
+  }
+
   private static List<String> logOf(Class<?> tests, int count) {
     ByteArrayOutputStream log = new ByteArrayOutputStream();
     PrintStream before = System.err;
@@ -183,6 +271,23 @@ class LoginWarningIT {
   void isQuietIfTheLaterTestsCanWork() {
     assertThat(logOf(FollowsTheAdvice.class, 3)).isEmpty();
     assertThat(logOf(DeclaresThem.class, 2)).isEmpty();
+    assertThat(logOf(SwitchesThemAtTwoMembers.class, 2)).isEmpty();
+    assertThat(logOf(EndsUpWithoutThem.class, 3))
+        .filteredOn(line -> line.contains("logins"))
+        .isEmpty();
+  }
+
+  @Test
+  void sendsNoRequestOfItsOwn() {
+    Cases.assertPass(CountsReads.class, 3);
+  }
+
+  @Test
+  void warnsWithTlsToo() {
+    assertThat(logOf(LeavesThemOnWithTls.class, 2))
+        .singleElement()
+        .asString()
+        .contains("after the test turnsThemOnFirst");
   }
 
   @Test
