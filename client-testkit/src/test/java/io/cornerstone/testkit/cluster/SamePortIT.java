@@ -2,6 +2,7 @@ package io.cornerstone.testkit.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.testkit.host.Ports;
@@ -27,6 +28,7 @@ class SamePortIT {
 
   @Test
   void bothWaysKeepTheClientConnected() {
+    assumeTrue(TestClusterConfig.DEFAULT.backend().capabilities().contains(Capability.DATA_DIR));
     try (TestCluster cluster = TestCluster.start(1);
         Client client = cluster.newClient()) {
       var kv = client.kv().withTimeout(TestCluster.PATIENCE);

@@ -191,9 +191,14 @@ class LoginWarningIT {
     }
   }
 
-  @WithCluster(isolation = Isolation.CLUSTER)
+  /** In this JVM, since a container cannot be wiped, and its start asks for health over HTTP. */
   @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
   static class EndsUpWithoutThem {
+    @RegisterExtension
+    static final ClusterExtension CLUSTER =
+        ClusterExtension.of(TestClusterConfig.DEFAULT.withBackend(new Backend.InJvm()))
+            .withIsolation(Isolation.CLUSTER);
+
     @Test
     @Order(1)
     void isRefused(Client client) {
@@ -306,7 +311,7 @@ class LoginWarningIT {
           }
         });
     try {
-      assertThat(logOf(FollowsTheAdvice.class, 3)).isEmpty();
+      Cases.assertPass(EndsUpWithoutThem.class, 3);
     } finally {
       CookieHandler.setDefault(before);
     }
