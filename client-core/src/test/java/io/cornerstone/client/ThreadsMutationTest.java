@@ -66,6 +66,10 @@ class ThreadsMutationTest extends PlantedBugs {
             "else if (endAtNanos - now <= 0)",
             "else if (wakeAtNanos - now <= 0)"),
         ofTimerThread(
+            "it ends when its last timer has fired",
+            "endAtNanos = now + IDLE_NANOS;",
+            "endAtNanos = now;"),
+        ofTimerThread(
             "it ignores the request to end", "owner.isRunningTask || !PENDING.isEmpty()", "true"),
         ofTimerThread("it never ends", "else if (endAtNanos - now <= 0)", "else if (false)"),
         ofTimerThread(

@@ -117,8 +117,12 @@ class TimerThreadTest {
         long beginNanos = System.nanoTime();
         Thread thread = Lifetime.timerThread();
         threads.add(thread);
-        TimerThread.schedule(Duration.ofMillis(5), () -> {}).close();
-        thread.join(20);
+        Lifetime.awaitParked(thread);
+        Registration timer = TimerThread.schedule(Duration.ofMillis(20), () -> {});
+        // The thread must have seen the timer, or it would not wake at its time.
+        Lifetime.awaitParked(Lifetime.timerThread());
+        timer.close();
+        thread.join(40);
         // If the machine has stalled for the idle time, the thread may end.
         if (!thread.isAlive() && System.nanoTime() - beginNanos < TimeUnit.SECONDS.toNanos(1)) {
           endedEarly++;
