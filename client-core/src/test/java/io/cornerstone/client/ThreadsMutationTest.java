@@ -70,6 +70,10 @@ class ThreadsMutationTest extends PlantedBugs {
             "endAtNanos = now + IDLE_NANOS;",
             "endAtNanos = now;"),
         ofTimerThread(
+            "cancelling a timer does not renew the idle time",
+            "owner.endAtNanos = System.nanoTime() + IDLE_NANOS;",
+            ""),
+        ofTimerThread(
             "it ignores the request to end", "owner.isRunningTask || !PENDING.isEmpty()", "true"),
         ofTimerThread("it never ends", "else if (endAtNanos - now <= 0)", "else if (false)"),
         ofTimerThread(

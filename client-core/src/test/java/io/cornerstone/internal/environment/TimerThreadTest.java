@@ -90,6 +90,11 @@ class TimerThreadTest {
     assertThat(callAlone(CancelledTimers.class)).isEqualTo("0 threads ended early, 0 are left");
   }
 
+  @Test
+  void idleTimeBeginsWhenTheLastTimerIsCancelled() throws Exception {
+    assertThat(callAlone(LongTimer.class)).isEqualTo("kept for the idle time true");
+  }
+
   /** Other tests of this JVM may have timers, so this loads the classes again. */
   private static Object callAlone(Class<? extends Callable<String>> scenario) throws Exception {
     URL[] path =
@@ -117,6 +122,7 @@ class TimerThreadTest {
         long beginNanos = System.nanoTime();
         Thread thread = Lifetime.timerThread();
         threads.add(thread);
+        // With no timer pending, the thread now decides whether to sleep or to end.
         Lifetime.awaitParked(thread);
         Registration timer = TimerThread.schedule(Duration.ofMillis(20), () -> {});
         // The thread must have seen the timer, or it would not wake at its time.
@@ -133,6 +139,21 @@ class TimerThreadTest {
       }
       long left = threads.stream().filter(Thread::isAlive).count();
       return "%d threads ended early, %d are left".formatted(endedEarly, left);
+    }
+  }
+
+  /** Cancels a timer that has been pending for longer than the idle time of one second. */
+  public static final class LongTimer implements Callable<String> {
+    @Override
+    public String call() throws InterruptedException {
+      Registration timer = TimerThread.schedule(Duration.ofDays(1), () -> {});
+      Thread thread = Lifetime.timerThread();
+      thread.join(1100);
+      long cancelledNanos = System.nanoTime();
+      timer.close();
+      Lifetime.awaitEnd(thread);
+      boolean isKept = System.nanoTime() - cancelledNanos >= TimeUnit.SECONDS.toNanos(1);
+      return "kept for the idle time " + isKept;
     }
   }
 
