@@ -56,6 +56,9 @@ abstract class BehindProxyContract extends ProxyFixture {
   /** Starts a proxy that listens on this address. */
   abstract AutoCloseable startProxy(String address, String member);
 
+  /** A TTL for which this proxy answers every renewal within the patience of a test. */
+  abstract Duration answeredTtl();
+
   @Test
   void eachWatcherGetsItsOwnEventsAcrossCancellationsAndARestart() throws Exception {
     Client client = start(member());
@@ -205,9 +208,9 @@ abstract class BehindProxyContract extends ProxyFixture {
   @Test
   void aSingleKeepAliveIsAnswered() throws Exception {
     Client client = start(member());
-    LeaseId lease = get(client.leases().grant(Duration.ofMinutes(5))).id();
+    LeaseId lease = get(client.leases().grant(answeredTtl())).id();
 
-    assertThat(get(client.leases().keepAliveOnce(lease)).ttl()).contains(Duration.ofMinutes(5));
+    assertThat(get(client.leases().keepAliveOnce(lease)).ttl()).contains(answeredTtl());
   }
 
   @Test

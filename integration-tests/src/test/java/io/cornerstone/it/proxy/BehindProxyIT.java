@@ -1,6 +1,7 @@
 package io.cornerstone.it.proxy;
 
 import io.cornerstone.testkit.cluster.TestClusterConfig;
+import java.time.Duration;
 import java.util.List;
 
 /** Our proxy before our server. */
@@ -8,6 +9,12 @@ class BehindProxyIT extends BehindProxyContract {
   @Override
   TestClusterConfig member() {
     return ONE;
+  }
+
+  /** So long that only an immediate answer is in time. */
+  @Override
+  Duration answeredTtl() {
+    return Proxies.PATIENCE.multipliedBy(5);
   }
 
   @Override

@@ -102,8 +102,9 @@ class RealEtcdBehindProxyIT extends BehindProxyContract {
       assertThat(refusal).hasMessageContaining("gRPC proxy does not renew");
       return;
     }
-    assertThat(client.leases().keepAliveOnce(session.leaseId()).join().ttl())
-        .contains(Session.TTL_DEFAULT);
+    // The answer can take a third of the TTL; see answeredTtl.
+    var renewed = client.leases().withTimeout(Proxies.PATIENCE).keepAliveOnce(session.leaseId());
+    assertThat(renewed.join().ttl()).contains(Session.TTL_DEFAULT);
   }
 
   @Test
@@ -157,6 +158,15 @@ class RealEtcdBehindProxyIT extends BehindProxyContract {
   @Override
   TestClusterConfig member() {
     return TestClusterConfig.DEFAULT.withMembers(1).withBackend(Backend.parse("etcd"));
+  }
+
+  /**
+   * The proxy begins to renew a lease before it counts the request, and drops an answer that comes
+   * in between. The request then waits for the next renewal, a third of the TTL later.
+   */
+  @Override
+  Duration answeredTtl() {
+    return Proxies.PATIENCE;
   }
 
   @Override
