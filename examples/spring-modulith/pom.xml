@@ -19,7 +19,7 @@
       <dependency>
         <groupId>io.cornerstone</groupId>
         <artifactId>cornerstone-bom</artifactId>
-        <version>0.12.0-SNAPSHOT</version>
+        <version>0.12.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
