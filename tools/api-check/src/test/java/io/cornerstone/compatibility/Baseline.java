@@ -6,18 +6,20 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A checked-in listing, which can only grow.
+ * A checked-in listing, which loses only what the changelog announces.
  *
  * @param records whether a listing that passes the check replaces the content of the file
+ * @param accepted the breaks that pass the check
  */
-record Baseline(Path file, boolean records) {
+record Baseline(Path file, boolean records, AcceptedBreaks accepted) {
   Listing read() throws IOException {
     return Listing.parse(Files.readString(file));
   }
 
   /** Fails, and leaves the file as it is, if the current listing breaks a user of the baseline. */
   void check(Listing current) throws IOException {
-    List<String> breaks = read().breaksIn(current);
+    List<String> breaks =
+        read().breaksIn(current).stream().filter(one -> !accepted.has(one)).toList();
     if (!breaks.isEmpty()) {
       throw new AssertionError(
           "Incompatible with %s; see \"Compatibility\" in CONTRIBUTING.md:\n  %s"

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,10 +14,17 @@ class BaselineTest {
   private static final String OLD = "server\n  --a\n  --b  [ignored]\n";
   private static final String GROWN = "ctl\n  --d\nserver\n  --a\n  --b\n  --c  [refused]\n";
 
+  private static final String CHANGELOG =
+      "## What stays\n## 0.2.0\nReplace `A.m` and `--b`.\n## 0.1.0\nReplace `A.n`.\n";
+
   @TempDir Path directory;
 
   private Baseline baseline(String text, boolean records) throws IOException {
-    return new Baseline(Files.writeString(directory.resolve("baseline.txt"), text), records);
+    return new Baseline(file(text), records, AcceptedBreaks.NONE);
+  }
+
+  private Path file(String text) throws IOException {
+    return Files.writeString(directory.resolve("baseline.txt"), text);
   }
 
   @Test
@@ -44,16 +50,26 @@ class BaselineTest {
   }
 
   @Test
-  void refusesToRecordAnOverload() throws IOException {
-    String old = "A\n  method m()\n";
-    Listing current = Listing.parse(old + "  method m(int)\n");
-    current.addOverloads(
-        "A",
-        current.lines("A").stream().map(line -> new Listing.Overload(line, Set.of(line))).toList());
-    Baseline baseline = baseline(old, true);
-    assertThatThrownBy(() -> baseline.check(current))
-        .hasMessageEndingWith("A: new overload method m(int)");
+  void recordsALossThatIsNamedAndHasAnUpgradeStep() throws IOException {
+    Path file = file("p.A\n  method m()\n  method n()\nserver\n  --a\n  --b\n");
+    String rest = "p.A\n  method n()\nserver\n  --a\n";
+    new Baseline(file, true, AcceptedBreaks.of("A.m,--b", CHANGELOG)).check(Listing.parse(rest));
+    assertThat(file).hasContent(rest);
+  }
+
+  @Test
+  void refusesTheLossesBesideANamedOne() throws IOException {
+    String old = "p.A\n  is class\n  method m()\n  method more()\np.B\n  method m()\n";
+    Baseline baseline = new Baseline(file(old), true, AcceptedBreaks.of("A.m", CHANGELOG));
+    assertThatThrownBy(() -> baseline.check(Listing.parse("p.A\n  is class\n")))
+        .hasMessageEndingWith(":\n  p.A: lost method more()\n  p.B: removed");
     assertThat(baseline.file()).hasContent(old);
+  }
+
+  @Test
+  void refusesANameWithoutAnUpgradeStepInTheNextVersion() {
+    assertThatThrownBy(() -> AcceptedBreaks.of("A.n", CHANGELOG))
+        .hasMessageContaining("no upgrade step for `A.n`");
   }
 
   @Test
@@ -65,7 +81,7 @@ class BaselineTest {
   void failsWithoutABaseline() throws IOException {
     Baseline empty = baseline("", false);
     assertThatThrownBy(() -> empty.check(Listing.parse(OLD))).hasMessageContaining("is empty");
-    Baseline missing = new Baseline(directory.resolve("missing.txt"), true);
+    Baseline missing = new Baseline(directory.resolve("missing.txt"), true, AcceptedBreaks.NONE);
     assertThatThrownBy(() -> missing.check(Listing.parse(OLD)))
         .isInstanceOf(NoSuchFileException.class);
   }

@@ -1,19 +1,25 @@
 package io.cornerstone.compatibility;
 
 import io.cornerstone.cli.server.CommandLines;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-/** The product keeps all that its baselines have. The script {@code record} adds what is new. */
+/** The product keeps all that its baselines have. The script {@code record} updates them. */
 @Timeout(120)
 class CompatibilityIT {
   private static final Path ROOT = Path.of(System.getProperty("cornerstone.root", "../.."));
 
-  private static Baseline baseline(String name) {
-    return new Baseline(Path.of("baseline", name + ".txt"), Boolean.getBoolean("api.record"));
+  private static Baseline baseline(String name) throws IOException {
+    String changelog = Files.readString(ROOT.resolve("CHANGELOG.md"));
+    return new Baseline(
+        Path.of("baseline", name + ".txt"),
+        Boolean.getBoolean("api.record"),
+        AcceptedBreaks.of(System.getProperty("api.accept", ""), changelog));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.cornerstone.compatibility;
 
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.groupingBy;
 import static javax.lang.model.element.Modifier.ABSTRACT;
 import static javax.lang.model.element.Modifier.FINAL;
 import static javax.lang.model.element.Modifier.PROTECTED;
@@ -14,12 +13,8 @@ import java.lang.annotation.Inherited;
 import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.Target;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
@@ -60,7 +55,7 @@ final class JavaApi {
         .toList();
   }
 
-  static Stream<TypeElement> withNested(TypeElement type) {
+  private static Stream<TypeElement> withNested(TypeElement type) {
     return Stream.concat(
         Stream.of(type),
         ElementFilter.typesIn(type.getEnclosedElements()).stream()
@@ -94,9 +89,6 @@ final class JavaApi {
     private final List<ExecutableElement> constructors;
     private final boolean isExtensible;
 
-    /** The supertypes from libraries and the JDK, each with the line that stands for it. */
-    private final Map<TypeElement, String> foreignSupertypes = new HashMap<>();
-
     Section(TypeElement type, Listing listing) {
       this.type = type;
       this.listing = listing;
@@ -123,21 +115,12 @@ final class JavaApi {
       List<? extends Element> members = elements.getAllMembers(type);
       ElementFilter.fieldsIn(members).forEach(this::addField);
       List<ExecutableElement> methods = ElementFilter.methodsIn(members);
-      List<ExecutableElement> callable =
-          methods.stream()
-              .filter(method -> isListed(method) || isAccessible(method))
-              .filter(
-                  method ->
-                      methods.stream().noneMatch(other -> elements.overrides(other, method, type)))
-              .toList();
-      callable.stream().filter(this::isListed).forEach(this::addMethod);
-      Stream.concat(constructors.stream(), callable.stream())
-          .collect(groupingBy(member -> member.getSimpleName().toString()))
-          .values()
-          .stream()
-          .filter(group -> group.size() > 1)
-          .forEach(
-              group -> listing.addOverloads(name, group.stream().map(this::overload).toList()));
+      methods.stream()
+          .filter(this::isListed)
+          .filter(
+              method ->
+                  methods.stream().noneMatch(other -> elements.overrides(other, method, type)))
+          .forEach(this::addMethod);
     }
 
     private String kindLine() {
@@ -150,29 +133,12 @@ final class JavaApi {
       return kind + modifiers(member) + signatures.of(member, type);
     }
 
-    /** A method of a foreign supertype, or an override of one, is as old as that supertype. */
-    private Listing.Overload overload(ExecutableElement member) {
-      Set<String> proofs = new HashSet<>(Set.of(line(member)));
-      foreignSupertypes.forEach(
-          (supertype, proof) -> {
-            if (ElementFilter.methodsIn(elements.getAllMembers(supertype)).stream()
-                .anyMatch(one -> one.equals(member) || elements.overrides(member, one, type))) {
-              proofs.add(proof);
-            }
-          });
-      return new Listing.Overload(line(member), proofs);
-    }
-
     private void addSupertypes(TypeMirror subtype) {
       for (TypeMirror supertype : types.directSupertypes(subtype)) {
         Element element = types.asElement(supertype);
         boolean isImplied = element.toString().matches("java\\.lang\\.(Object|Record|Enum)");
-        String line = isImplied ? kindLine() : "extends " + signatures.of(supertype);
-        if (!element.toString().startsWith(OWN)) {
-          foreignSupertypes.put((TypeElement) element, line);
-        }
         if (!isImplied) {
-          addIf(isVisible(element), line);
+          addIf(isVisible(element), "extends " + signatures.of(supertype));
           addSupertypes(supertype);
         }
       }

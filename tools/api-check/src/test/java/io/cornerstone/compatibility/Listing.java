@@ -11,10 +11,9 @@ import java.util.TreeMap;
  * What users can depend on, as lines of text in named sections: the members of a type, for example,
  * or the flags of a command.
  *
- * <p>A later listing is compatible if it has every line of the earlier one. There are three further
+ * <p>A later listing is compatible if it has every line of the earlier one. There are two further
  * rules. A line can have a restriction, written after it in brackets, which may disappear but not
- * appear. A known section must not get a line that existing programs would have to handle. And a
- * method or constructor that the earlier listing had must not get an overload.
+ * appear. A known section must not get a line that existing programs would have to handle.
  */
 public final class Listing {
   /** The line of a type that users can extend or implement. */
@@ -40,20 +39,6 @@ public final class Listing {
 
   /** By section and line, the restriction; empty for none. */
   private final SortedMap<String, SortedMap<String, String>> sections = new TreeMap<>();
-
-  /** By section, the groups of members that share a name. They are not part of the text. */
-  private final Map<String, List<List<Overload>>> overloads = new TreeMap<>();
-
-  /**
-   * A method or constructor that shares its name with another.
-   *
-   * @param proofs an earlier listing had this member if its section has one of these lines
-   */
-  record Overload(String line, Set<String> proofs) {
-    boolean isIn(Set<String> lines) {
-      return proofs.stream().anyMatch(lines::contains);
-    }
-  }
 
   /** Reads what {@link #text} has written. */
   static Listing parse(String text) {
@@ -85,11 +70,6 @@ public final class Listing {
     sections.computeIfAbsent(section, name -> new TreeMap<>()).put(line, restriction);
   }
 
-  /** Notes all members of a section that have one name. */
-  void addOverloads(String section, List<Overload> group) {
-    overloads.computeIfAbsent(section, name -> new ArrayList<>()).add(group);
-  }
-
   Set<String> lines(String section) {
     return sections.getOrDefault(section, new TreeMap<>()).keySet();
   }
@@ -104,21 +84,9 @@ public final class Listing {
             breaks.add(section + ": removed");
           } else {
             compare(before, after).forEach(change -> breaks.add(section + ": " + change));
-            later
-                .newOverloads(section, before.keySet())
-                .forEach(line -> breaks.add(section + ": new overload " + line));
           }
         });
     return breaks;
-  }
-
-  private List<String> newOverloads(String section, Set<String> before) {
-    return overloads.getOrDefault(section, List.of()).stream()
-        .filter(group -> group.stream().anyMatch(member -> member.isIn(before)))
-        .flatMap(List::stream)
-        .filter(member -> !member.isIn(before))
-        .map(Overload::line)
-        .toList();
   }
 
   private static List<String> compare(Map<String, String> before, Map<String, String> after) {

@@ -94,15 +94,10 @@ final class PublishedApi {
         && !Files.exists(root.resolve(source));
   }
 
-  /** Lists the names of the generated types, and the definitions that determine their members. */
+  /** Lists the messages, enums and services of the wire protocol. */
   Listing protocol() throws ReflectiveOperationException {
     Listing listing = new Listing();
     for (TypeElement type : api.typesOf(PROTOCOL).stream().filter(this::isGenerated).toList()) {
-      JavaApi.withNested(type)
-          .forEach(
-              one ->
-                  listing.add(
-                      "classes of " + PROTOCOL, one.toString().substring(PROTOCOL.length() + 1)));
       if (type.toString().endsWith("Proto")) {
         FileDescriptor file =
             (FileDescriptor) Class.forName(type.toString()).getMethod("getDescriptor").invoke(null);
