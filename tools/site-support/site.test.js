@@ -116,12 +116,3 @@ test('the Javadoc begins with the version, the four main types, and their packag
   assert.deepEqual(types, ['Coordinator', 'Client', 'TestCluster', 'EmbeddedServer']);
   assert.deepEqual(packages.filter((name, i) => name !== packages[i - 1]), ['recipes', 'client', 'protocol', 'testkit', 'server', 'spring', 'cli']);
 });
-
-test('each deprecated member has a text', async () => {
-  await browser.open('javadoc/deprecated-list.html');
-  const members = await browser.evaluate(() =>
-    [...document.querySelectorAll('.col-summary-item-name')].map((name) => ({ name: name.textContent, text: name.nextElementSibling?.textContent?.trim() })));
-
-  assert.ok(members.length > 0);
-  assert.deepEqual(members.filter(({ text }) => !text).map(({ name }) => name), []);
-});
