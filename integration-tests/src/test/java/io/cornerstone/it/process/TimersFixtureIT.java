@@ -36,7 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Continues the {@link TimersFixture} of each release with today's instance and recipes. */
 @ParameterizedClass
-@ValueSource(strings = {"0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0"})
+@ValueSource(
+    strings = {"0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0"})
 @Timeout(120)
 class TimersFixtureIT {
   private static CompletableFuture<String> traceOfItem;
