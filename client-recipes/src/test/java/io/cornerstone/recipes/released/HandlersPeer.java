@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A queue and timers with the API of 0.6.0. Also loaded on the jars of a release. */
+/** A queue and timers. Also loaded on the jars of a release. */
 public final class HandlersPeer implements Peer.Handlers {
   private static final int LANES = 8;
   private static final QueueOptions OPTIONS =

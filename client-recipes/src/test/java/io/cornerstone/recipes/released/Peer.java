@@ -41,10 +41,9 @@ public interface Peer extends AutoCloseable {
   /** Puts an item into a queue that delivers it at most twice. */
   void put(String queue, String payload, int priority, Duration delay);
 
-  /** Puts an item with a deduplication key, and returns its id. Not in 0.1.0. */
+  /** Puts an item with a deduplication key, and returns its id. */
   String putOnce(String queue, String payload, String key);
 
-  /** Not in 0.1.0. */
   boolean cancel(String queue, String itemId);
 
   CompletableFuture<Item> take(String queue);
@@ -59,7 +58,7 @@ public interface Peer extends AutoCloseable {
 
   long count(String counter);
 
-  /** Adds to a sharded counter, and returns its sum. Not in 0.1.0. */
+  /** Adds to a sharded counter, and returns its sum. */
   long addSharded(String counter, long delta);
 
   void register(String service, String instance);
@@ -72,7 +71,7 @@ public interface Peer extends AutoCloseable {
   @Override
   void close();
 
-  /** Jobs and partitions, which exist since 0.3.0. */
+  /** Jobs and partitions. */
   interface Work extends AutoCloseable {
     /** A job with retries that runs only on request. */
     void schedule(String job, Callable<?> work);
@@ -99,7 +98,7 @@ public interface Peer extends AutoCloseable {
     void close();
   }
 
-  /** The timers with one name, which exist since 0.4.0. */
+  /** The timers with one name. */
   interface Timers extends AutoCloseable {
     void set(String key, Instant time) throws InterruptedException;
 

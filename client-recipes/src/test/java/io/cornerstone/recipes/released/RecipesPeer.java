@@ -35,10 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/**
- * Runs on both versions of the recipes, so it may use only the API of 0.1.0, except in the methods
- * that {@link Peer} marks.
- */
+/** Runs on both versions of the recipes, so it may use only the API of the latest release. */
 public final class RecipesPeer implements Peer {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -186,7 +183,6 @@ public final class RecipesPeer implements Peer {
     return sessions;
   }
 
-  /** Not in a release before 0.3.0. */
   void failNext(String queue, Throwable cause) {
     get(get(queue(queue).take()).fail(cause));
   }

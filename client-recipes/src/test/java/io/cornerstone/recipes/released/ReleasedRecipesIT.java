@@ -2,8 +2,6 @@ package io.cornerstone.recipes.released;
 
 import static io.cornerstone.recipes.released.RecipesPeer.get;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
@@ -86,7 +84,6 @@ class ReleasedRecipesIT {
     "LEADER, 1, LEADER"
   })
   void holdersExcludeTheOtherVersion(Kind holding, int holders, Kind waiting) {
-    assumeThatTheReleaseExcludesItself();
     for (Peer first : List.of(released, current)) {
       Peer second = first == released ? current : released;
       String name = holding + "-" + waiting + "-" + (first == released);
@@ -111,7 +108,6 @@ class ReleasedRecipesIT {
 
   @Test
   void severalPermitsCountForTheRelease() {
-    assumeThatTheReleaseExcludesItself();
     try (Session session = get(Session.open(client))) {
       Semaphore semaphore = new Semaphore(session, "several", 3);
       Hold two = get(semaphore.acquire(2));
@@ -194,7 +190,6 @@ class ReleasedRecipesIT {
     current.put(queue, "third", 0, Duration.ZERO);
 
     assertThat(handle(released, queue)).isEqualTo("first 2");
-    // 0.1.0 makes a dead letter only when that item is the next one to take.
     assertThat(handle(released, queue)).isEqualTo("third 1");
     assertThat(released.replayDead(queue)).containsExactly("second");
     assertThat(handle(current, queue)).isEqualTo("second 1");
@@ -228,11 +223,9 @@ class ReleasedRecipesIT {
 
     assertThat(handle(released, queue)).isEqualTo("dead 1");
     assertThat(handle(released, queue)).isEqualTo("ready 1");
-    if (!tree().endsWith("0.1.0")) {
-      String id = current.putOnce(queue, "original", "key");
-      assertThat(released.putOnce(queue, "duplicate", "key")).isEqualTo(id).contains(SPAN);
-      assertThat(released.cancel(queue, id)).isTrue();
-    }
+    String id = current.putOnce(queue, "original", "key");
+    assertThat(released.putOnce(queue, "duplicate", "key")).isEqualTo(id).contains(SPAN);
+    assertThat(released.cancel(queue, id)).isTrue();
 
     assertThat(released.counts(queue)).containsOnly(0L);
     assertThat(keysOf(queue))
@@ -258,7 +251,6 @@ class ReleasedRecipesIT {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void deduplicationKeysAndIdsAreShared(boolean isWrittenByRelease) {
-    assumeFalse(tree().endsWith("0.1.0"), "0.1.0 has no deduplication keys");
     Peer first = isWrittenByRelease ? released : current;
     Peer second = isWrittenByRelease ? current : released;
     String queue = "once-" + isWrittenByRelease;
@@ -272,7 +264,6 @@ class ReleasedRecipesIT {
 
   @Test
   void shardsOfBothVersionsAddUp() {
-    assumeFalse(tree().endsWith("0.1.0"), "0.1.0 has no sharded counter");
     for (int i = 1; i <= 10; i++) {
       assertThat((i % 2 == 0 ? released : current).addSharded("sharded", 3)).isEqualTo(3L * i);
     }
@@ -326,14 +317,6 @@ class ReleasedRecipesIT {
 
   private static Path tree() {
     return Path.of(System.getProperty("cornerstone.released"));
-  }
-
-  /** 0.1.0 needs the leases of keys that it reads without values. etcd 3.7 omits them. */
-  private void assumeThatTheReleaseExcludesItself() {
-    Held first = get(released.acquire(Kind.MUTEX, "itself"));
-    boolean isExclusive = released.tryAcquire(Kind.MUTEX, "itself").isEmpty();
-    first.release().run();
-    assumeTrue(isExclusive, "on this server, the locks of the release exclude nobody");
   }
 
   /** Takes and acknowledges an item. Returns its payload and its number of deliveries. */

@@ -33,16 +33,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A process of a release shares a semaphore with one that changes the number of permits. */
 @WithCluster
 @EnabledIfSystemProperty(named = "cornerstone.released", matches = ".+")
-@DisabledIfSystemProperty(
-    named = "cornerstone.released",
-    matches = ".*0\\.[1-6]\\.0/?",
-    disabledReason = "these releases fail when they find another number of permits")
 class ReleasedSetPermitsIT {
   private static final String NAME = "resized";
   private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -22,15 +22,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A release with timers shares them with the present code. */
+/** A release shares its timers with the present code. */
 @WithCluster
 @EnabledIfSystemProperty(named = "cornerstone.released", matches = ".+")
-@DisabledIfSystemProperty(named = "cornerstone.released", matches = ".*0\\.[123]\\.0/?")
 class ReleasedTimerHandlersIT {
   private final List<String> runs = new CopyOnWriteArrayList<>();
 
@@ -99,8 +97,7 @@ class ReleasedTimerHandlersIT {
   }
 
   @Test
-  void theReleaseRunsAPeriodWithAStartOrLeavesItToOthers(TestCluster cluster, Client client)
-      throws Exception {
+  void theReleaseRunsAPeriodWithAStart(TestCluster cluster, Client client) throws Exception {
     try (Peer.Timers released = released(cluster, "start");
         Coordinator current = Coordinator.of(client)) {
       CoordinatedTimers<String> timers = current.timers("start", Codec.UTF8);
@@ -109,28 +106,11 @@ class ReleasedTimerHandlersIT {
       assertThat(released.schedule("quartz")).isEqualTo("quartz 0 0 9 ? SEP MON 2199 (Z)");
       released.onDue(key -> runs.add("released " + key));
       TimerStore store = new TimerStore(client, new TimerKeys("start"));
-      if (!System.getProperty("cornerstone.released").matches(".*0\\.4\\.0/?")) {
-        Instant later = Instant.now().plus(Duration.ofDays(29));
-        Eventually.holds(
-            () ->
-                store
-                    .get("period")
-                    .join()
-                    .orElseThrow()
-                    .state()
-                    .due()
-                    .orElseThrow()
-                    .isAfter(later));
-        assertThat(runs).containsExactly("released period");
-        return;
-      }
-      // 0.4.0 cannot read this schedule.
+      Instant later = Instant.now().plus(Duration.ofDays(29));
       Eventually.holds(
-          () -> store.get("period").join().orElseThrow().state().retryAt().isPresent());
-      released.close();
-      timers.onDue(1, timer -> runs.add("current " + timer.key() + " #" + timer.attempt()));
-      Eventually.holds(() -> !runs.isEmpty());
-      assertThat(runs).containsExactly("current period #1");
+          () ->
+              store.get("period").join().orElseThrow().state().due().orElseThrow().isAfter(later));
+      assertThat(runs).containsExactly("released period");
     }
   }
 }

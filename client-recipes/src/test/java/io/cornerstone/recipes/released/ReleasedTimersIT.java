@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** A release that has no timers uses their name for its own recipes. */
+/** A release uses the name of timers for its own recipes. */
 @WithCluster
 @EnabledIfSystemProperty(named = "cornerstone.released", matches = ".+")
 class ReleasedTimersIT {

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Consumers that take turns share a line with those of a release, and no work is lost. */
 @WithCluster
 @EnabledIfSystemProperty(named = "cornerstone.released", matches = ".+")
-@DisabledIfSystemProperty(named = "cornerstone.released", matches = ".*0\\.[1-5]\\.0/?")
 class ReleasedTurnsIT {
   private final Set<String> failed = ConcurrentHashMap.newKeySet();
   private final List<String> begun = new CopyOnWriteArrayList<>();

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** As {@link ReleasedRecipesIT}, for jobs and partitions. */
 @WithCluster
 @EnabledIfSystemProperty(named = "cornerstone.released", matches = ".+")
-@DisabledIfSystemProperty(named = "cornerstone.released", matches = ".*0\\.[12]\\.0/?")
 class ReleasedWorkIT {
   private static Class<? extends Peer.Work> releasedType;
 
@@ -137,9 +135,7 @@ class ReleasedWorkIT {
     CoordinatedJob job = operator.schedule("spelled", same, run -> {});
     await("spelled", view -> true);
     released.schedule("spelled", () -> "done");
-    // 0.3.0 stores its own spelling. Later releases keep the one that is there.
-    boolean rewrites = System.getProperty("cornerstone.released").matches(".*0\\.3\\.0/?");
-    String stored = rewrites ? "0 2 30 2 * (Z)" : same.toString();
+    String stored = same.toString();
     await("spelled", view -> view.instances().size() == 2 && view.schedule().equals(stored));
     released.close();
     await("spelled", view -> view.instances().size() == 1);

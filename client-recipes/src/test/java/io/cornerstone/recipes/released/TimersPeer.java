@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Timers with the API of 0.4.0. Also loaded on the jars of a release. */
+/** Timers. Also loaded on the jars of a release. */
 public final class TimersPeer implements Peer.Timers {
   private final Coordinator coordinator;
   private final CoordinatedTimers<String> timers;

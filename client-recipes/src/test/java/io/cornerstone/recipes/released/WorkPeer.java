@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 
-/** Jobs and partitions with the API of 0.3.0. Also loaded on the jars of a release. */
+/** Jobs and partitions. Also loaded on the jars of a release. */
 public final class WorkPeer implements Peer.Work {
   private final Client client;
   private final Coordinator coordinator;

@@ -17,7 +17,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,9 +42,6 @@ class ReleasedInstancesIT {
     shop = new Application(pods, "shop", directory);
     assumeTrue(!TREE.isEmpty(), "-Dcornerstone.released is not set");
     released = ServerBinary.ofCheckout(Path.of(TREE).toAbsolutePath());
-    assumeTrue(
-        pods.run(released.with(List.of("--help")), Map.of()).output().contains("--join"),
-        "this release has no self-forming cluster");
   }
 
   @AfterEach

@@ -30,11 +30,6 @@ final class Released {
     return tree().getFileName().toString();
   }
 
-  /** Whether it is 0.1.0, which knows neither versions of the cluster nor instances. */
-  static boolean isFirst() {
-    return version().equals("0.1.0");
-  }
-
   /** Runs the program until it exits. */
   static CommandResult run(String... arguments) {
     return RunningCommand.run(

@@ -1,7 +1,6 @@
 package io.cornerstone.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.cornerstone.testkit.cluster.ProcessCluster;
 import io.cornerstone.testkit.cluster.ServerBinary;
@@ -29,8 +28,6 @@ class ReleasedCaLimitsIT {
   @Test
   void theQuorumLastsThroughTheUpgradeAndTheChangeOfCertificates(@TempDir Path files)
       throws Exception {
-    assumeFalse(
-        Released.version().matches("0\\.[1-7]\\..*"), "0.8.0 stands for the older releases");
     CertificateTable table = new CertificateTable();
     table.writeCertificates(files.resolve("trusted"), List.of("web-root"));
     for (String name : List.of("m1", "m2", "m3")) {

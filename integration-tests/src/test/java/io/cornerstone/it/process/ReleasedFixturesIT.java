@@ -3,7 +3,6 @@ package io.cornerstone.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.Eventually;
-import io.cornerstone.server.ServerConfig;
 import io.cornerstone.testkit.cluster.ServerProcess;
 import io.cornerstone.testkit.cluster.TestPorts;
 import java.io.File;
@@ -37,27 +36,15 @@ class ReleasedFixturesIT {
       assertThat(server.stop()).isZero();
       Fixture.copy(server.dataDir(), released.resolve("stopped"));
     }
-    if (Released.isFirst()) {
-      Path raised = dir.resolve("raised");
-      Fixture.copy(released.resolve("stopped"), raised.resolve("stopped"));
-      raise(raised);
-      pack(raised, Fixture.RAISED);
-    } else {
-      writeInstance(InstanceFixture.class, released.resolve("instance"));
-    }
+    writeInstance(InstanceFixture.class, released.resolve("instance"));
     pack(released, Released.version() + ".zip");
-    if (!Released.version().matches("0\\.[1-5]\\.0")) {
-      restore(released.resolve("snapshot.db"), dir.resolve("restore"));
-    }
-    if (!Released.version().matches("0\\.[1-6]\\.0")) {
-      writeInstance(WaitNoteFixture.class, dir.resolve("notes/waiting"));
-      pack(dir.resolve("notes"), Released.version() + "-waiting.zip");
-      RefusalFixture.write(dir.resolve("refusal"), dir);
-      pack(dir.resolve("refusal"), Released.version() + "-refused.zip");
-    }
+    restore(released.resolve("snapshot.db"), dir.resolve("restore"));
+    writeInstance(WaitNoteFixture.class, dir.resolve("notes/waiting"));
+    pack(dir.resolve("notes"), Released.version() + "-waiting.zip");
+    RefusalFixture.write(dir.resolve("refusal"), dir);
+    pack(dir.resolve("refusal"), Released.version() + "-refused.zip");
   }
 
-  /** A restored store has a restore mark since 0.6.0. */
   private static void restore(Path snapshot, Path directory) throws IOException {
     String dataDir = "--data-dir=" + directory.resolve("restored");
     CommandResult result = Released.run("snapshot", "restore", snapshot.toString(), dataDir);
@@ -91,19 +78,6 @@ class ReleasedFixturesIT {
 
   private static String home(Class<?> type) throws URISyntaxException {
     return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
-  }
-
-  private static void raise(Path raised) throws IOException {
-    ServerConfig config = ServerConfig.singleMember(raised.resolve("stopped"));
-    try (LaterMember member = LaterMember.start(config)) {
-      Fixture.asRoot(member.url(), "compaction", "2");
-      member.run().kill();
-    }
-    Fixture.copy(raised.resolve("stopped"), raised.resolve("killed"));
-    try (LaterMember member = LaterMember.start(config)) {
-      Fixture.assertServed(member.url());
-      save(member.url(), raised);
-    }
   }
 
   private static void save(String url, Path directory) throws IOException {

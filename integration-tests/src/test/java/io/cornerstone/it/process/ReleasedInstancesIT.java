@@ -1,7 +1,6 @@
 package io.cornerstone.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.server.ClusterInstance;
@@ -22,7 +21,6 @@ class ReleasedInstancesIT {
 
   @Test
   void formsAClusterAndVotesInIt(@TempDir Path dir) {
-    assumeFalse(Released.isFirst(), "0.1.0 has no instances");
     List<String> addresses = TestPorts.some(4).stream().map(port -> "127.0.0.1:" + port).toList();
     JoinConfig join = JoinConfig.of(addresses.subList(0, 3).toArray(String[]::new));
     String url = "http://" + addresses.get(3);

@@ -29,17 +29,16 @@ class ReleasedRefusalIT {
   @Test
   void refusesRaisedFilesAndLeavesThemUsable(@TempDir Path dir) throws IOException {
     Fixture.unpack(Fixture.RAISED, dir);
-    String refusal = Released.isFirst() ? "a newer format" : TOO_OLD;
     for (String name : List.of("stopped", "killed")) {
       assertThatThrownBy(() -> ServerProcess.start(released, "--data-dir=" + dir.resolve(name)))
-          .hasMessageContainingAll("exited with code 1", refusal);
+          .hasMessageContainingAll("exited with code 1", TOO_OLD);
     }
     assertThat(Released.run("utl", "defrag", "--data-dir=" + dir.resolve("stopped")).err())
-        .contains(refusal);
+        .contains(TOO_OLD);
     Path restored = dir.resolve("restored");
     CommandResult restore =
         Released.run("snapshot", "restore", dir + "/snapshot.db", "--data-dir=" + restored);
-    assertThat(restore.err()).contains(Released.isFirst() ? "cannot be used" : TOO_OLD);
+    assertThat(restore.err()).contains(TOO_OLD);
     assertThat(restored).doesNotExist();
     try (LaterMember later = LaterMember.start(ServerConfig.singleMember(dir.resolve("killed")))) {
       Fixture.assertServed(later.url());
@@ -84,9 +83,7 @@ class ReleasedRefusalIT {
                         (name, url) ->
                             succeeds(
                                 ctl, "member", "add", name, "--learner", "--peer-urls=" + url)))
-            .hasMessageContainingAll(
-                "exited with code 1",
-                Released.isFirst() ? "FAILED_PRECONDITION" : "the cluster has version 99");
+            .hasMessageContainingAll("exited with code 1", "the cluster has version 99");
         succeeds(ctl, "put", "a", "3");
       }
     }
