@@ -3,6 +3,7 @@ package io.cornerstone.server.boot;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.env.ClientMemory;
 import io.cornerstone.server.http.HttpRules;
 import io.cornerstone.server.http.HttpServices;
 import io.cornerstone.server.http.SharedPort;
@@ -42,7 +43,11 @@ final class VacantPorts {
             .filter(url -> Endpoints.port(url) != 0) // Nobody knows these.
             .toList();
     this.loops = loops;
-    this.security = new PortSecurity(SharedPort.ofHttp(() -> http.get().newConnection()), tls);
+    this.security =
+        new PortSecurity(
+            SharedPort.ofHttp(() -> http.get().newConnection())
+                .within(() -> http.get().clients(), ClientMemory.Use.CONNECTION),
+            tls);
     this.sharesPorts = listeners.sharesPorts();
   }
 

@@ -23,7 +23,9 @@ public final class MemoryBudget {
   public static final String SETTING = "memory-budget-bytes";
 
   private static final long MIB = 1 << 20;
-  private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
+  /** The maximum heap of this JVM. */
+  public static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
   /** The heap that the program needs beside its budget and the room for the collector. */
   public static final long PROGRAM_BYTES = 32 * MIB;

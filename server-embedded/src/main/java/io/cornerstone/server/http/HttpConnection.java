@@ -1,6 +1,7 @@
 package io.cornerstone.server.http;
 
-import com.google.common.base.Splitter;
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.server.env.ServerLog;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
@@ -15,10 +16,12 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderValues;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaders;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpUtil;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
@@ -30,7 +33,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * Handles one HTTP/1.1 connection. Processes requests one at a time, in order.
  *
  * <p>Backpressure: while a response is in progress or the client does not read, the connection
- * buffers at most the data of one socket read and then stops reading.
+ * stops reading at the next message of the codec. {@link HttpInput} keeps the rest of that read.
  *
  * <p>Timeouts: closes the connection if a request is not complete in time, or if the client accepts
  * no response data for as long.
@@ -50,7 +52,6 @@ public final class HttpConnection extends ChannelDuplexHandler {
   static final int CHECK_SECONDS = 30;
   static final int CHECKS_MAX = 4;
 
-  private static final Splitter CODINGS = Splitter.on(',').trimResults().omitEmptyStrings();
   private static final ServerLog log = ServerLog.of(HttpConnection.class);
 
   private final Routes routes;
@@ -58,6 +59,8 @@ public final class HttpConnection extends ChannelDuplexHandler {
   private final HttpLoad load;
   private final Queue<HttpObject> waiting = new ArrayDeque<>();
   private @Nullable Exchange exchange;
+  private @Nullable HttpInput input; // From when this handler is in a pipeline.
+  private long headBytes; // Of the exchange.
   private RequestBody body = RequestBody.IGNORED;
   private boolean isBodyComplete;
   private long bodyBytes;
@@ -77,6 +80,9 @@ public final class HttpConnection extends ChannelDuplexHandler {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
+    input = new HttpInput(load.clients(), this::keptBytes, reason -> refuseInput(context, reason));
+    String codec = context.pipeline().context(HttpServerCodec.class).name();
+    context.pipeline().addBefore(codec, null, input);
     isCounted = load.enter();
     if (isCounted) {
       checks =
@@ -85,17 +91,48 @@ public final class HttpConnection extends ChannelDuplexHandler {
               .scheduleAtFixedRate(
                   () -> check(context), CHECK_SECONDS, CHECK_SECONDS, TimeUnit.SECONDS);
     } else {
-      isIgnoringRest = true;
-      context.writeAndFlush(tooManyConnections()).addListener(ChannelFutureListener.CLOSE);
+      ignoreRest();
+      String reason = "too many HTTP connections: the limit is " + HttpLoad.CONNECTIONS_MAX;
+      context.writeAndFlush(unavailable(reason)).addListener(ChannelFutureListener.CLOSE);
     }
   }
 
-  private static DefaultFullHttpResponse tooManyConnections() {
-    String text = "too many HTTP connections: the limit is " + HttpLoad.CONNECTIONS_MAX + "\n";
-    return new DefaultFullHttpResponse(
-        HttpVersion.HTTP_1_1,
-        HttpResponseStatus.SERVICE_UNAVAILABLE,
-        Unpooled.copiedBuffer(text, StandardCharsets.UTF_8));
+  private static DefaultFullHttpResponse unavailable(String reason) {
+    DefaultFullHttpResponse response =
+        new DefaultFullHttpResponse(
+            HttpVersion.HTTP_1_1,
+            HttpResponseStatus.SERVICE_UNAVAILABLE,
+            Unpooled.copiedBuffer(reason + "\n", StandardCharsets.UTF_8));
+    HttpUtil.setContentLength(response, response.content().readableBytes());
+    HttpUtil.setKeepAlive(response, false);
+    return response;
+  }
+
+  private long keptBytes() {
+    long bytes = headBytes;
+    for (HttpObject part : waiting) {
+      bytes += HttpInput.bytesOf(part);
+    }
+    return bytes;
+  }
+
+  /** Ends the connection, since its input does not fit into the budget. */
+  private void refuseInput(ChannelHandlerContext context, String reason) {
+    ignoreRest();
+    if (exchange == null) {
+      context.writeAndFlush(unavailable(reason)).addListener(new LingeringClose());
+    } else if (isBodyComplete) {
+      // The request may have had its effect, so it gets its own response.
+      exchange.closeConnectionAfterwards(new LingeringClose());
+      body.readingStopped();
+    } else {
+      refuse(exchange, 503, reason);
+    }
+  }
+
+  private void ignoreRest() {
+    isIgnoringRest = true;
+    requireNonNull(input).dropInput();
   }
 
   private void check(ChannelHandlerContext context) {
@@ -119,6 +156,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
+    requireNonNull(input).onMessage();
     if (!(message instanceof HttpObject part)) {
       ReferenceCountUtil.release(message);
     } else if (isIgnoringRest) {
@@ -156,6 +194,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
     HttpHeaders extra = new DefaultHttpHeaders();
     Exchange begun = new Exchange(context, request, extra, () -> ended(context));
     exchange = begun;
+    headBytes = HttpInput.bytesOf(request);
     body = RequestBody.IGNORED;
     bodyBytes = 0;
     checksWaited = 0;
@@ -165,7 +204,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
       return;
     }
     if (!hasClearEnd(request)) {
-      refuse(begun, 400, "chunked must be the last transfer coding, and must occur only once");
+      refuse(begun, 501, "unsupported transfer encoding: only one field with chunked is allowed");
       return;
     }
     if (!rules.isHostAllowed(request.headers())) {
@@ -200,16 +239,13 @@ public final class HttpConnection extends ChannelDuplexHandler {
   }
 
   /**
-   * With another last transfer coding, a proxy and the server could disagree on where the next
-   * request begins (RFC 9112, 6.3). Netty checks that only from 4.2.18 on.
+   * With any other transfer coding, a proxy and the server could disagree on where the next request
+   * begins (RFC 9112, 6.3).
    */
   private static boolean hasClearEnd(HttpRequest request) {
     List<String> fields = request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
-    if (fields.isEmpty()) {
-      return true;
-    }
-    List<String> codings = CODINGS.splitToList(String.join(",", fields).toLowerCase(Locale.ROOT));
-    return !codings.isEmpty() && codings.indexOf("chunked") == codings.size() - 1;
+    return fields.isEmpty()
+        || (fields.size() == 1 && HttpHeaderValues.CHUNKED.contentEqualsIgnoreCase(fields.get(0)));
   }
 
   private static long announcedBytes(HttpRequest request) {
@@ -261,6 +297,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
 
   private void ended(ChannelHandlerContext context) {
     exchange = null;
+    headBytes = 0;
     body = RequestBody.IGNORED;
     release();
     checksWaited = 0;
@@ -274,6 +311,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
   }
 
   private void takeWaiting(ChannelHandlerContext context) {
+    requireNonNull(input).count();
     while (!isBodyComplete && !isIgnoringRest && canTake(context)) {
       HttpObject next = waiting.poll();
       if (next != null) {
@@ -328,14 +366,14 @@ public final class HttpConnection extends ChannelDuplexHandler {
 
   /** Sends an error response, discards all further input and closes the connection. */
   private void refuse(Exchange refused, int status, String reason) {
-    isIgnoringRest = true;
+    ignoreRest();
     refused.closeConnectionAfterwards(new LingeringClose());
     refused.refuse(status, reason);
   }
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event instanceof ChannelInputShutdownEvent && !isIgnoringRest) {
+    if (event instanceof ChannelInputShutdownEvent && (!isIgnoringRest || isBodyComplete)) {
       inputEnded(context);
     }
   }

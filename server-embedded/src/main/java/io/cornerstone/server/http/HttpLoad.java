@@ -1,5 +1,6 @@
 package io.cornerstone.server.http;
 
+import io.cornerstone.server.env.ClientMemory;
 import io.cornerstone.server.env.MemoryBudget;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +20,11 @@ public final class HttpLoad {
 
   public HttpLoad(MemoryBudget memory) {
     this.memory = memory;
+  }
+
+  /** Returns the budget for connections and their headers. */
+  ClientMemory clients() {
+    return memory.clients();
   }
 
   /** Counts a new connection. Returns false without counting it if there are too many. */

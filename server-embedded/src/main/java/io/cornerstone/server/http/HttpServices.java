@@ -1,6 +1,7 @@
 package io.cornerstone.server.http;
 
 import com.google.gson.JsonObject;
+import io.cornerstone.server.env.ClientMemory;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.metrics.ServerMetrics;
@@ -108,6 +109,11 @@ public final class HttpServices {
     routes.addBelow(
         extension.directory(),
         Route.any(exchange -> HttpCall.receive(exchange, extension, unsentBytes, memory)));
+  }
+
+  /** Returns the budget in which the connections count. */
+  public ClientMemory clients() {
+    return memory.clients();
   }
 
   /** Creates the handler for a new connection. */

@@ -58,6 +58,8 @@ final class JsonRequest {
   private static JsonElement tree(String json) throws InvalidProtocolBufferException {
     try {
       return StrictJsonReader.parse(json);
+    } catch (StrictJsonReader.TooManyValuesException e) {
+      throw new InvalidProtocolBufferException(e.getMessage());
     } catch (JsonParseException e) {
       Matcher position = POSITION.matcher(String.valueOf(e.getMessage()));
       throw new InvalidProtocolBufferException(

@@ -7,15 +7,19 @@ import com.google.gson.Strictness;
 import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.MalformedJsonException;
+import io.cornerstone.server.env.MemoryBudget;
 import java.io.IOException;
 import java.io.StringReader;
 
 /**
- * Reads standard JSON of limited depth, also with the older Gson that a framework may choose. Gson
- * has a strict mode since 2.11, and limits the depth since 2.12.
+ * Reads standard JSON of limited depth and size, also with the older Gson that a framework may
+ * choose. Gson has a strict mode since 2.11, and limits the depth since 2.12.
  */
 final class StrictJsonReader extends JsonReader {
   private static final int DEPTH_MAX = 255;
+
+  /** A value takes up to 500 bytes while it is parsed, so a request gets a quarter of the heap. */
+  private static final long VALUES_MAX = MemoryBudget.HEAP_BYTES / 2000;
 
   /** Unlike {@code JsonParser}, the adapter never makes a reader lenient. */
   private static final TypeAdapter<JsonElement> TREE = new Gson().getAdapter(JsonElement.class);
@@ -23,6 +27,7 @@ final class StrictJsonReader extends JsonReader {
   private static final boolean HAS_STRICT_MODE = hasStrictMode();
 
   private int depth;
+  private long values;
 
   private StrictJsonReader(String json) {
     super(new StringReader(json));
@@ -32,6 +37,7 @@ final class StrictJsonReader extends JsonReader {
    * Returns the first value of a text.
    *
    * @throws JsonSyntaxException with the position of the error
+   * @throws TooManyValuesException if the tree would be too large for the heap
    */
   static JsonElement parse(String json) {
     JsonReader reader = new StrictJsonReader(json);
@@ -69,7 +75,32 @@ final class StrictJsonReader extends JsonReader {
     depth--;
   }
 
+  @Override
+  public String nextString() throws IOException { // The adapter reads numbers as strings too.
+    count();
+    return super.nextString();
+  }
+
+  @Override
+  public boolean nextBoolean() throws IOException {
+    count();
+    return super.nextBoolean();
+  }
+
+  @Override
+  public void nextNull() throws IOException {
+    count();
+    super.nextNull();
+  }
+
+  private void count() {
+    if (++values > VALUES_MAX) {
+      throw new TooManyValuesException();
+    }
+  }
+
   private void descend() throws MalformedJsonException {
+    count();
     if (++depth > DEPTH_MAX) {
       throw new MalformedJsonException("nested too deeply: " + this);
     }
@@ -80,6 +111,17 @@ final class StrictJsonReader extends JsonReader {
       return Strictness.values().length > 0;
     } catch (NoClassDefFoundError e) {
       return false;
+    }
+  }
+
+  /** Has a message for the caller. */
+  static final class TooManyValuesException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    TooManyValuesException() {
+      super(
+          "the request has more than %s values; that limit grows with the server's heap"
+              .formatted(VALUES_MAX));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.cornerstone.server.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -275,13 +276,17 @@ class HttpConnectionTest {
       delimiter = '|',
       value = {
         "chunked | 200",
-        "gzip, Chunked | 200",
-        "gzip | 400",
-        "chunked, xchunked | 400",
-        "chunked, chunked | 400",
-        "chunked;Transfer-Encoding: gzip | 400",
+        "Chunked | 200",
+        "gzip, chunked | 501",
+        "chunked\u00a0 | 501",
+        "chunked, | 400",
+        "identity | 501",
+        "chunked, xchunked | 501",
+        "chunked, chunked | 501",
+        "chunked;Transfer-Encoding: chunked | 501",
+        "chunked;Transfer-Encoding: gzip | 501",
       })
-  void theLastTransferCodingMustBeChunked(String codings, int status) {
+  void theOnlyTransferCodingIsChunked(String codings, int status) {
     send(channel, ("GET /now HTTP/1.1;Transfer-Encoding: " + codings + ";;").replace(";", "\r\n"));
     assertThat(received(channel)).startsWith("HTTP/1.1 " + status);
     assertThat(channel.isOpen()).isEqualTo(status == 200);
@@ -294,7 +299,7 @@ class HttpConnectionTest {
   }
 
   private static void send(EmbeddedChannel to, String text) {
-    to.writeInbound(Unpooled.copiedBuffer(text, US_ASCII));
+    to.writeInbound(Unpooled.copiedBuffer(text, ISO_8859_1));
   }
 
   private static String received(EmbeddedChannel from) {

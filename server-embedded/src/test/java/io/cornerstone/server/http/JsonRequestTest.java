@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.protocol.AuthRoleAddRequest;
+import io.cornerstone.protocol.LeaseGrantRequest;
 import io.cornerstone.protocol.TxnRequest;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonRequestTest {
   @ParameterizedTest
@@ -21,6 +23,8 @@ class JsonRequestTest {
         "{\"compare\":[{\"key\":\"hello\"}]} | compare.key must be a string in base64",
         "{\"success\":[{\"requestPut\":{\"lease\":1.5}}]} | success.requestPut.lease must be a whole number in the range of its type",
         "{\"success\":[{\"request_put\":{\"prev_kv\":\"yes\"}}]} | success.request_put.prev_kv must be true or false",
+        "{\"compare\":[{\"version\":\"1e99999999\"}]} | version is a number with an exponent of more than 3 digits",
+        "{\"compare\":[{\"result\":1E-99999999}]} | result is a number with an exponent of more than 3 digits",
         "{\"success\":{}} | success must be a list",
         "{\"success\":[1]} | success must be an object",
         "{'compare':[]} | syntax error at line 1 column 3",
@@ -30,6 +34,14 @@ class JsonRequestTest {
   void anErrorNamesTheFieldOrThePosition(String json, String message) {
     assertThatThrownBy(() -> JsonRequest.parse(json.getBytes(UTF_8), TxnRequest.newBuilder()))
         .hasMessage(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1200", "\"1200\"", "1.2e3", "\"1.200000E+003\"", "12000e-1"})
+  void readsEachSpellingOfANumber(String number) throws IOException {
+    LeaseGrantRequest.Builder request = LeaseGrantRequest.newBuilder();
+    JsonRequest.parse(("{\"TTL\":" + number + "}").getBytes(UTF_8), request);
+    assertThat(request.getTTL()).isEqualTo(1200);
   }
 
   @Test
