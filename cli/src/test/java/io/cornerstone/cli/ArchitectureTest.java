@@ -29,7 +29,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyRepairToolsDiscoveryV2AndWarningsUseTheServersInternals() {
+  void onlyRepairToolsDiscoveryV2AndTheCheckOfCallersUseTheServersInternals() {
     noClasses()
         .that()
         .resideInAPackage(CLI + "..")
@@ -38,7 +38,7 @@ class ArchitectureTest {
         .and()
         .haveNameNotMatching(
             ".*\\.(UtlCommand|RecoverCommand|SnapshotCommand|StatusView|HashView|Bootstrap"
-                + "|TlsWarnings)")
+                + "|CallerSettings)")
         .should()
         .dependOnClassesThat(
             resideInAPackage("io.cornerstone.server..")

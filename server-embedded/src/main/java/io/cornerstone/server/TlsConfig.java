@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  *         .withTrustedCa(Path.of("ca.pem"));
  * }</pre>
  *
+ * <p>A rule for callers that would have no effect stops the start: one beside only {@code http}
+ * URLs, one beside a self-signed certificate, and a list on a port that asks for no certificate. A
+ * port on loopback without TLS, and a CA for peers beside {@code http}, only get a warning.
+ *
  * <p>The server reads files again when they have changed; the next connection uses them. Unusable
  * new files are logged, and the old content stays in use.
  *
@@ -50,10 +54,10 @@ public final class TlsConfig {
     List<String> protocols = PROTOCOLS;
     List<String> cipherSuites = List.of();
 
-    // These only decide the warnings at the start.
+    // These only decide the messages at the start.
     Optional<String> secretWarning = Optional.empty();
     boolean hasEmptyCaList;
-    boolean areRulesReported;
+    List<String> settingNames = List.of(); // ConfigInternals knows their order.
 
     Draft copy() {
       try {
@@ -235,7 +239,10 @@ public final class TlsConfig {
     return new TlsConfig(changed);
   }
 
-  /** Sets whether callers must have a certificate. */
+  /**
+   * Sets whether callers must have a certificate. The start then needs a trusted CA, or an allow
+   * list that limits the certificates of the JVM's trust store.
+   */
   public TlsConfig withRequiredCertificate(boolean isRequired) {
     final Draft changed = settings.copy();
     changed.requiresCertificate = isRequired;
@@ -298,7 +305,8 @@ public final class TlsConfig {
   /**
    * Lets the server create a certificate for the hosts of its URLs, in {@code fixtures} in the data
    * directory. A restart uses it again. It serves for encryption only: certificates of the other
-   * side are not verified. Has no effect if a certificate is configured.
+   * side are not verified, so rules for them stop the start. Has no effect if a certificate is
+   * configured.
    *
    * @param validity at least a day
    */
@@ -339,13 +347,13 @@ public final class TlsConfig {
     return settings.hasEmptyCaList;
   }
 
-  boolean areRulesReported() {
-    return settings.areRulesReported;
+  List<String> settingNames() {
+    return settings.settingNames;
   }
 
-  TlsConfig withRulesReported() {
+  TlsConfig withSettingNames(List<String> names) {
     final Draft changed = settings.copy();
-    changed.areRulesReported = true;
+    changed.settingNames = names;
     return new TlsConfig(changed);
   }
 }

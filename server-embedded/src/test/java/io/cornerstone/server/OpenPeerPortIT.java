@@ -2,6 +2,7 @@ package io.cornerstone.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.internal.input.TlsManagers;
 import io.cornerstone.server.tls.TestAuthority;
 import io.cornerstone.server.x509.CertificateAuthority;
 import io.cornerstone.server.x509.CertificateTerms;
@@ -77,8 +78,10 @@ class OpenPeerPortIT {
   @Test
   void theTrustStoreOfTheJvmCountsAsACa() throws Exception {
     final TlsConfig jvm = OPEN.withRequiredCertificate(true);
-    assertThat(member(ENCRYPTED, jvm.withAllowedNames(Set.of("a")), jvm)).hasSize(1);
-    assertThat(member(ENCRYPTED, NAMES, jvm)).isEmpty();
+    final TlsConfig names = jvm.withAllowedNames(Set.of("a"));
+    assertThat(member(ENCRYPTED, names, MUTUAL)).isEmpty();
+    final X509Certificate known = TlsManagers.trust(null).getAcceptedIssuers()[0];
+    assertThat(member(ENCRYPTED, names, OPEN.withTrustedCas(List.of(known)))).hasSize(1);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.cornerstone.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.server.tls.TestAuthority;
 import java.net.URI;
@@ -16,9 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A member or an instance warns once of each rule for callers that has no effect. */
+/** A rule for callers that has no effect stops the start, or gets one warning where it is safe. */
 class RulesWithoutEffectIT {
   private static final String HTTP = "http://127.0.0.1:0";
+  private static final String EXPOSED = "http://0.0.0.0:0";
   private static final String HTTPS = "https://127.0.0.1:0";
   private static final TestAuthority AUTHORITY = new TestAuthority();
   private static final List<X509Certificate> CAS = List.of(AUTHORITY.certificate());
@@ -28,19 +30,48 @@ class RulesWithoutEffectIT {
   private static final TlsConfig AUTO =
       TlsConfig.DEFAULT.withSelfSignedCertificate(Duration.ofDays(1));
 
+  static Stream<Arguments> refused() {
+    final Set<String> names = Set.of("a");
+    final TlsConfig required = OPEN.withRequiredCertificate(true);
+    final TlsConfig revoking = OPEN.withRevocationList(Path.of("crl"));
+    return Stream.of(
+        Arguments.of(OPEN.withAllowedNames(names), HTTPS, "withAllowedNames", "withTrustedCa"),
+        Arguments.of(OPEN.withAllowedHosts(names), HTTPS, "withAllowedHosts", "withTrustedCa"),
+        Arguments.of(revoking, HTTPS, "withRevocationList", "withTrustedCa"),
+        Arguments.of(AUTO.withAllowedHosts(names), HTTPS, "withAllowedHosts", "withCertificate"),
+        Arguments.of(AUTO.withTrustedCas(CAS), HTTPS, "withTrustedCas", "withCertificate"),
+        Arguments.of(required, HTTPS, "withRequiredCertificate", "withTrustedCa"),
+        Arguments.of(
+            required.withTrustedCas(List.of()), HTTPS, "withRequiredCertificate", "withTrustedCa"),
+        Arguments.of(required, EXPOSED, "withRequiredCertificate", "withCertificate"),
+        Arguments.of(revoking, HTTP + " " + EXPOSED, "withRevocationList", "withCertificate"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("refused")
+  void bothPortsRefuseAndNameTheRemedy(TlsConfig tls, String urls, String rule, String remedy) {
+    assertThatThrownBy(() -> member(clients(tls, urls)))
+        .isInstanceOf(ServerStartException.class)
+        .hasMessageStartingWith("clientTls." + rule)
+        .hasMessageContaining("clientTls." + remedy);
+    assertThatThrownBy(() -> member(peers(tls, urls)))
+        .isInstanceOf(ServerStartException.class)
+        .hasMessageStartingWith("peerTls." + rule)
+        .hasMessageContaining("peerTls." + remedy);
+  }
+
+  /** It verifies the members that this one calls. */
+  @Test
+  void onlyTheCaOfPeersMayStandBesideAnExposedPlainUrl() throws Exception {
+    assertThat(member(peers(MUTUAL, EXPOSED))).hasSize(1);
+    assertThatThrownBy(() -> member(clients(MUTUAL, EXPOSED)))
+        .hasMessageContainingAll("clientTls.withTrustedCas", "ListenerConfig.withClientUrls");
+  }
+
   static Stream<Arguments> rules() {
     final Set<String> names = Set.of("a");
-    final String noCa = "without TlsConfig.withTrustedCa";
     return Stream.of(
-        Arguments.of(OPEN.withAllowedNames(names), HTTPS, "withAllowedNames", noCa),
-        Arguments.of(OPEN.withAllowedHosts(names), HTTPS, "withAllowedHosts", noCa),
-        Arguments.of(AUTO.withAllowedHosts(names), HTTPS, "withAllowedHosts", noCa),
         Arguments.of(MUTUAL.withTrustedCas(List.of()), HTTPS, "withTrustedCas", "list is empty"),
-        Arguments.of(
-            OPEN.withRequiredCertificate(true).withTrustedCas(List.of()),
-            HTTPS,
-            "withTrustedCas",
-            "trust store"),
         Arguments.of(OPEN.withTrustedCas(List.of()), HTTP, "withTrustedCas", "list is empty"),
         Arguments.of(MUTUAL, HTTP, "withTrustedCas", HTTP),
         Arguments.of(OPEN.withRequiredCertificate(true), HTTP, "withRequiredCertificate", HTTP),
@@ -98,22 +129,19 @@ class RulesWithoutEffectIT {
   }
 
   @Test
-  void autoTlsKeepsItsOwnWarning() throws Exception {
-    final ServerConfig config = clients(AUTO.withTrustedCas(CAS), HTTPS + " http://localhost:0");
-    assertThat(StartWarnings.with("callers", () -> EmbeddedServer.start(config)))
-        .singleElement()
-        .asString()
-        .contains("auto TLS accepts all callers");
+  void aCertificateOutranksAutoTls() throws Exception {
+    assertThat(member(clients(MUTUAL.withSelfSignedCertificate(Duration.ofDays(1)), HTTPS)))
+        .isEmpty();
   }
 
   @Test
   void anInstanceJudgesTheUrlsThatItHasChosen() throws Exception {
     final ServerConfig config = ServerConfig.DEFAULT.withPeerTls(MUTUAL);
     assertThat(instance(join(), config.withClientTls(MUTUAL))).isEmpty();
-    assertThat(instance(join(), config.withClientTls(OPEN.withAllowedNames(Set.of("a")))))
-        .singleElement()
-        .asString()
-        .startsWith("clientTls.withAllowedNames has no effect");
+    final TlsConfig names = OPEN.withAllowedNames(Set.of("a"));
+    assertThatThrownBy(() -> instance(join(), ServerConfig.DEFAULT.withClientTls(names)))
+        .isInstanceOf(ServerStartException.class)
+        .hasMessageStartingWith("clientTls.withAllowedNames has no effect");
   }
 
   @Test

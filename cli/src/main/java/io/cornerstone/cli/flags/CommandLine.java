@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * {@code -f v}, {@code --f v}, {@code -f=v} and {@code --f=v}; a switch without a value is true;
  * the last of repeated flags counts; {@code --} ends the flags. A flag and its environment variable
  * must not have different texts; an empty variable counts as unset. If a configuration file is
- * given, all other flags and variables are ignored.
+ * given, all other flags and variables only appear in {@link FlagValues#ignored}.
  */
 public final class CommandLine {
   private static final String VERSION_VARIABLE = "ETCD_VERSION";
@@ -45,7 +45,8 @@ public final class CommandLine {
     }
     String file = line.configFile(environment);
     if (!file.isEmpty()) {
-      return ConfigFile.read(table, file);
+      FlagValues values = ConfigFile.read(table, file);
+      return new FlagValues(values.given(), values.warnings(), true, line.ignored(environment));
     }
     line.readEnvironment(new TreeMap<>(environment));
     return FlagValues.settle(table, line.given, line.warnings, false);
@@ -122,6 +123,18 @@ public final class CommandLine {
     return value != null && !value.text().isEmpty()
         ? value.text()
         : Typed.value(environment.getOrDefault(FILE_VARIABLE, ""));
+  }
+
+  private Map<String, FlagValues.Given> ignored(Map<String, String> environment) {
+    Map<String, FlagValues.Given> ignored = new HashMap<>(given);
+    for (Flag<?> flag : table.all()) {
+      String text = Typed.withoutReturn(environment.getOrDefault(flag.variable(), ""));
+      if (!text.isEmpty()) {
+        ignored.putIfAbsent(
+            flag.name(), new FlagValues.Given(text, "environment variable " + flag.variable()));
+      }
+    }
+    return Map.copyOf(ignored);
   }
 
   private void readEnvironment(Map<String, String> environment) {

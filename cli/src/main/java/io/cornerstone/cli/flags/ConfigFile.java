@@ -23,8 +23,8 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 /**
  * Reads a configuration file in YAML or JSON, with one key per flag and sections for related flags.
  * As in etcd, keys are case-insensitive, the last of repeated keys counts, a key without a value is
- * ignored, and an unknown key is ignored with a warning. A key of a section for security outranks
- * the same key at the top level, which etcd ignores.
+ * ignored, and an unknown key is ignored with a warning, unless {@link UnknownKey} refuses it. A
+ * key of a section for security outranks the same key at the top level, which etcd ignores.
  */
 public final class ConfigFile {
   /** Far more than a complete configuration needs. */
@@ -39,6 +39,7 @@ public final class ConfigFile {
   private final Map<String, FlagValues.Given> given = new LinkedHashMap<>(); // The last of each.
   private final Map<String, FlagValues.Given> atTop = new LinkedHashMap<>();
   private final Map<String, FlagValues.Given> inSections = new LinkedHashMap<>();
+  private final List<UnknownKey> unknownRules = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
   private ConfigFile(FlagTable table) {
@@ -80,6 +81,7 @@ public final class ConfigFile {
       throw new BadUsageException(title + ": " + e.getMessage());
     }
     table.all().stream().filter(ConfigSections::isForSecurity).forEach(file::preferSection);
+    file.unknownRules.forEach(key -> key.check(file.given));
     return FlagValues.settle(file.sectionTable, file.given, file.warnings, true);
   }
 
@@ -113,9 +115,15 @@ public final class ConfigFile {
       Map<String, String> inner = ConfigSections.flags(key);
       if (!inner.isEmpty()) {
         readSection(key, inner, entry.getValueNode());
-      } else {
-        readFlag(key, sectionTable.find(section.getOrDefault(key(entry), "")), entry, inSections);
+        continue;
       }
+      Flag<?> flag = sectionTable.find(section.getOrDefault(key(entry), ""));
+      if (flag == null
+          && ConfigSections.isForSecurity(path)
+          && !ConfigText.isEmptyOrFalse(entry.getValueNode())) {
+        unknownRules.add(new UnknownKey(path, key(entry), source(key, entry)));
+      }
+      readFlag(key, flag, entry, inSections);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.cornerstone.cli.flags;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -81,6 +82,22 @@ public final class ConfigSections {
   /** Returns whether one of the two sections for security sets this flag. */
   static boolean isForSecurity(Flag<?> flag) {
     return flags(CLIENT).containsValue(flag.name()) || flags(PEER).containsValue(flag.name());
+  }
+
+  static boolean isForSecurity(String path) {
+    return path.equals(CLIENT) || path.equals(PEER);
+  }
+
+  /** Returns the key of a flag: that in a section for security, or else that at the top level. */
+  static String keyOf(Flag<?> flag) {
+    for (String section : List.of(CLIENT, PEER)) {
+      for (Map.Entry<String, String> entry : flags(section).entrySet()) {
+        if (entry.getValue().equals(flag.name())) {
+          return section + "." + entry.getKey();
+        }
+      }
+    }
+    return flag.name();
   }
 
   static String flagOf(String key) {

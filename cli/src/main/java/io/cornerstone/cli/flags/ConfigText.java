@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.nodes.CollectionNode;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
@@ -73,6 +74,13 @@ final class ConfigText {
    */
   static boolean isEmptyText(Node value) {
     return value instanceof ScalarNode scalar && scalar.getValue().isEmpty();
+  }
+
+  static boolean isEmptyOrFalse(Node value) {
+    if (value instanceof ScalarNode scalar) {
+      return scalar.getValue().isEmpty() || isOneOf(FALSE, scalar.getValue());
+    }
+    return value instanceof CollectionNode<?> collection && collection.getValue().isEmpty();
   }
 
   private static String text(Node value, String source) {

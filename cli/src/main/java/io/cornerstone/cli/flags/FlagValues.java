@@ -13,8 +13,17 @@ import java.util.Map;
  * @param given values by flag name; deprecated names are already replaced
  * @param warnings messages to log as soon as the log is started
  * @param isFromFile whether the values come from a configuration file
+ * @param ignored the unchecked flags and variables beside a configuration file, by flag name
  */
-public record FlagValues(Map<String, Given> given, List<String> warnings, boolean isFromFile) {
+public record FlagValues(
+    Map<String, Given> given,
+    List<String> warnings,
+    boolean isFromFile,
+    Map<String, Given> ignored) {
+  public FlagValues(Map<String, Given> given, List<String> warnings, boolean isFromFile) {
+    this(given, warnings, isFromFile, Map.of());
+  }
+
   /**
    * A value that was set.
    *
@@ -85,6 +94,20 @@ public record FlagValues(Map<String, Given> given, List<String> warnings, boolea
     return value == null
         ? flag.parse(flag.defaultText(), "the default of --" + flag.name())
         : flag.parse(value.text(), value.source());
+  }
+
+  /** Returns the source of a value, or else its name in the form of the other values. */
+  public String name(Flag<?> flag) {
+    if (isGiven(flag)) {
+      return source(flag);
+    } else if (isFromFile) {
+      return "key '" + ConfigSections.keyOf(flag) + "'";
+    }
+    boolean hasFlags =
+        given.values().stream().anyMatch(value -> value.source().startsWith("flag "));
+    return hasFlags || given.isEmpty()
+        ? "flag --" + flag.name()
+        : "environment variable " + flag.variable();
   }
 
   /** Returns the flag, variable or key that set the value, for messages. */

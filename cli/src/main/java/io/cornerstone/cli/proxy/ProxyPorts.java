@@ -5,6 +5,7 @@ import io.cornerstone.cli.proxy.port.ProxyTls;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.TlsConfig;
+import io.cornerstone.server.boot.CallerCheck;
 import io.cornerstone.server.boot.LateServices;
 import io.cornerstone.server.boot.SecurityWarnings;
 import io.cornerstone.server.env.ClientMemory;
@@ -58,11 +59,6 @@ final class ProxyPorts {
     TlsConfig tls = settings.clientTls;
     boolean checksClients =
         tls.trustedCaFile().isPresent() || !tls.trustedCas().isEmpty() || tls.requiresCertificate();
-    if (checksClients && tls.identity().isEmpty() && tls.selfSignedValidity().isPresent()) {
-      throw new IOException(
-          "a proxy with a self-signed certificate admits all clients: to verify their"
-              + " certificates, give it a certificate and a key");
-    }
     // Client certificate settings also enable TLS, so a missing server certificate is an error.
     boolean hasTls =
         tls.identity().isPresent() || tls.selfSignedValidity().isPresent() || checksClients;
@@ -73,6 +69,7 @@ final class ProxyPorts {
             .toList();
     Optional<TlsAcceptor> acceptor;
     try {
+      CallerCheck.checkProxy(tls, wanted.get(0), wanted.subList(1, wanted.size()));
       acceptor = ProxyTls.acceptor(tls, wanted, settings.dataDir, scheduler);
     } catch (ServerStartException e) {
       throw new IOException(e.getMessage(), e);

@@ -60,7 +60,7 @@ final class ProcessRun {
   }
 
   /** Starts the member and waits until it has stopped; returns the exit code. */
-  int run(ServerConfig given, FlagValues values) {
+  int run(ServerConfig config, FlagValues values) {
     ProcessLog.writeInBackground();
     System.setProperty("cornerstone.internal.logDetails", "true"); // The server's log reads it.
     for (String warning : values.warnings()) {
@@ -79,10 +79,6 @@ final class ProcessRun {
     if (problem.isPresent()) {
       return fail(problem.get());
     }
-    final ServerConfig config =
-        given
-            .withClientTls(TlsWarnings.reported(given.clientTls()))
-            .withPeerTls(TlsWarnings.reported(given.peerTls()));
     Runtime.getRuntime()
         .addShutdownHook(Executors.defaultThreadFactory().newThread(this::closeAndHalt));
     if (JoinSettings.isOn(values)) {

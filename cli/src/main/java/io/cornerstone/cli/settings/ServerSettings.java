@@ -42,7 +42,12 @@ public final class ServerSettings {
    */
   public static ServerConfig toConfig(FlagValues values) {
     try {
-      return new ServerSettings(values).toConfig();
+      IgnoredRules.check(values);
+      final ServerConfig config = new ServerSettings(values).toConfig();
+      if (!JoinSettings.isOn(values)) { // An instance is checked once it has chosen its URLs.
+        CallerSettings.check(config);
+      }
+      return config;
     } catch (IllegalArgumentException e) {
       throw new BadUsageException(OneLine.of(e));
     }

@@ -35,7 +35,8 @@ public final class TlsFlags {
           file("client-key-file", "Path of the key of client-cert-file."),
           flag(
               "client-cert-auth",
-              "Require client certificates; their common name is the name of the user."),
+              "Require client certificates; their common name is the name of the user. Needs"
+                  + " trusted-ca-file or an allow list."),
           file(
               "trusted-ca-file",
               "Path of the CA certificates that verify client certificates, which are then"
@@ -56,7 +57,9 @@ public final class TlsFlags {
               "Path of the certificate for connections to other members; default: that of"
                   + " peer-cert-file."),
           file("peer-client-key-file", "Path of the key of peer-client-cert-file."),
-          flag("peer-client-cert-auth", "Require certificates from other members."),
+          flag(
+              "peer-client-cert-auth",
+              "Require certificates from other members. Needs peer-trusted-ca-file or an allow list."),
           file(
               "peer-trusted-ca-file",
               "Path of the CA certificates that verify other members, whose certificates are then"

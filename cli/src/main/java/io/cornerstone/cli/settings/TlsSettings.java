@@ -92,11 +92,15 @@ public final class TlsSettings {
     if (url.isPresent() || choosesHttps || hasMetrics) {
       AllowLists.refuseEmpty(values, TlsFlags.CLIENTS);
     }
-    return choosesHttps ? settings.withRules(TlsFlags.CLIENTS, config) : config;
+    return CallerSettings.named(
+        JoinSettings.hasSecret(values) ? config : settings.withRules(TlsFlags.CLIENTS, config),
+        values,
+        TlsFlags.CLIENTS,
+        MemberFlags.LISTEN_CLIENT_URLS);
   }
 
   /** An instance without client URLs chooses one, which has https if there is a certificate. */
-  static boolean choosesHttpsForClients(FlagValues values) {
+  private static boolean choosesHttpsForClients(FlagValues values) {
     return JoinSettings.isOn(values)
         && !values.isGiven(MemberFlags.LISTEN_CLIENT_URLS)
         && !values.get(TlsFlags.CLIENTS.certificate()).isEmpty()
@@ -104,21 +108,23 @@ public final class TlsSettings {
   }
 
   /** An instance without peer URLs chooses one, which has https if there is a certificate. */
-  static boolean choosesHttpsForPeers(FlagValues values) {
+  private static boolean choosesHttpsForPeers(FlagValues values) {
     return JoinSettings.isOn(values)
         && !values.isGiven(MemberFlags.LISTEN_PEER_URLS)
         && !values.get(TlsFlags.PEERS.certificate()).isEmpty();
   }
 
   /** Like {@link #clients}, for a proxy. It uses TLS if it has a certificate. */
-  public static TlsConfig proxyClients(FlagValues values) {
+  public static TlsConfig proxyClients(FlagValues values, Flag<String> address) {
     final TlsSettings settings = new TlsSettings(values);
     final boolean isUsed = !settings.hasNoCertificate(TlsFlags.CLIENTS);
     if (values.get(TlsFlags.CLIENTS.certificate()).isEmpty()
         && !values.get(TlsFlags.CLIENTS.trustedCa()).isEmpty()) {
       throw new BadUsageException("--trusted-ca-file needs --cert-file and --key-file");
     }
-    return settings.config(TlsFlags.CLIENTS, isUsed);
+    final TlsConfig config = settings.config(TlsFlags.CLIENTS, isUsed);
+    return CallerSettings.named(
+        settings.withRules(TlsFlags.CLIENTS, config), values, TlsFlags.CLIENTS, address);
   }
 
   /** Like {@link #clients}, for other members. */
@@ -135,9 +141,11 @@ public final class TlsSettings {
       AllowLists.refuseEmpty(values, TlsFlags.PEERS);
     }
     // A member without an https URL of its own still verifies the members that it calls.
-    return settings
-        .withRules(TlsFlags.PEERS, settings.config(TlsFlags.PEERS, url.isPresent()))
-        .withAddressCheck(!values.get(TlsFlags.PEER_SKIP_CLIENT_SAN_VERIFICATION));
+    final TlsConfig config =
+        settings
+            .withRules(TlsFlags.PEERS, settings.config(TlsFlags.PEERS, url.isPresent()))
+            .withAddressCheck(!values.get(TlsFlags.PEER_SKIP_CLIENT_SAN_VERIFICATION));
+    return CallerSettings.named(config, values, TlsFlags.PEERS, MemberFlags.LISTEN_PEER_URLS);
   }
 
   /** Returns an https URL, unless a shared secret replaces the certificates. */
@@ -154,6 +162,8 @@ public final class TlsSettings {
   }
 
   /**
+   * Returns the settings without the rules for callers.
+   *
    * @param isUsed whether there is an https URL; otherwise etcd does not check the files
    */
   private TlsConfig config(TlsFlags.Side side, boolean isUsed) {
@@ -166,20 +176,17 @@ public final class TlsSettings {
           ? config
           : config.withCertificate(FileNames.path(certificate), FileNames.path(key));
     } else if (certificate.isEmpty() && key.isEmpty()) {
-      // The server logs that the rules have no effect.
-      return withRules(side, config.withSelfSignedCertificate(validity()));
+      return config.withSelfSignedCertificate(validity());
     } else if (certificate.isEmpty() || key.isEmpty()) {
       throw new BadUsageException(
           "KeyFile and CertFile must both be present[key: %s, cert: %s]"
               .formatted(key, certificate));
     }
     final TlsConfig own = config.withCertificate(FileNames.path(certificate), FileNames.path(key));
-    return withRules(
+    return withClientFiles(
         side,
-        withClientFiles(
-            side,
-            // Has no effect then, which the server logs.
-            values.get(side.isSelfSigned()) ? own.withSelfSignedCertificate(validity()) : own));
+        // Has no effect then, which the server logs.
+        values.get(side.isSelfSigned()) ? own.withSelfSignedCertificate(validity()) : own);
   }
 
   private TlsConfig withClientFiles(TlsFlags.Side side, TlsConfig config) {

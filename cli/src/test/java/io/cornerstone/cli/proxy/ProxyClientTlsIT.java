@@ -32,18 +32,23 @@ class ProxyClientTlsIT {
             selfSigned.withRequiredCertificate(true))) {
       assertThatIOException()
           .isThrownBy(() -> GrpcProxy.start(config.withClientTls(tls)).close())
-          .withMessageContaining("admits all clients");
+          .withMessageContaining("self-signed certificate admits all callers");
     }
   }
 
   @Test
-  void warnsOfRulesWithoutEffect() throws Exception {
+  void refusesRulesWithoutEffectExceptOnPlainLoopback() throws Exception {
     TestAuthority authority = new TestAuthority();
     TlsConfig names = TlsConfig.DEFAULT.withAllowedNames(Set.of("a"));
     TlsConfig encrypted = names.withCertificate(authority.issue("proxy", "127.0.0.1"));
 
     assertThat(warnings(names)).singleElement().asString().contains("Names", "no https URL");
-    assertThat(warnings(encrypted)).singleElement().asString().contains("Names", "withTrustedCa");
+    assertThatIOException()
+        .isThrownBy(() -> warnings(encrypted))
+        .withMessageContainingAll("withAllowedNames", "withTrustedCa");
+    assertThatIOException()
+        .isThrownBy(() -> GrpcProxy.start(config(names).withListenAddress("0.0.0.0:0")).close())
+        .withMessageContainingAll("withAllowedNames", "withCertificate");
     assertThat(warnings(encrypted.withTrustedCas(List.of(authority.certificate())))).isEmpty();
   }
 
@@ -63,11 +68,14 @@ class ProxyClientTlsIT {
   }
 
   private static GrpcProxy start(TlsConfig tls) throws IOException {
-    return GrpcProxy.start(
-        ProxyConfig.DEFAULT
-            .withEndpoints(List.of("127.0.0.1:" + FreePorts.one()))
-            .withListenAddress("127.0.0.1:0")
-            .withMetricsUrl("http://127.0.0.1:0")
-            .withClientTls(tls));
+    return GrpcProxy.start(config(tls));
+  }
+
+  private static ProxyConfig config(TlsConfig tls) {
+    return ProxyConfig.DEFAULT
+        .withEndpoints(List.of("127.0.0.1:" + FreePorts.one()))
+        .withListenAddress("127.0.0.1:0")
+        .withMetricsUrl("http://127.0.0.1:0")
+        .withClientTls(tls);
   }
 }

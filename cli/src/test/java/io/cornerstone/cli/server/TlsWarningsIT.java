@@ -20,7 +20,6 @@ class TlsWarningsIT {
     MainProcess.MEMBER + ", --trusted-ca-file, ready to serve client requests",
     MainProcess.MEMBER + ", --peer-trusted-ca-file, ready to serve client requests",
     MainProcess.INSTANCE + ", --peer-cert-allowed-cn, instance is ready",
-    MainProcess.PROXY + " --auto-tls, --client-crl-file, started gRPC proxy",
     MainProcess.PROXY + ", --client-crl-file, started gRPC proxy",
   })
   void aFlagWithoutEffectIsLoggedAndAllowsTheStart(
@@ -29,6 +28,32 @@ class TlsWarningsIT {
       assertThat(service.awaitOutput(ready))
           .contains(flag + " has no effect on callers")
           .containsOnlyOnce("has no effect");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    MainProcess.PROXY + " --auto-tls, --client-crl-file, --cert-file",
+    MainProcess.INSTANCE
+        + " --listen-client-urls=https://CLIENT --cert-file=c --key-file=k, --client-crl-file, --trusted-ca-file",
+  })
+  void aRefusalNamesTheFlags(String line, String flag, String remedy, @TempDir Path directory)
+      throws Exception {
+    try (MainProcess service = new MainProcess(directory, line + " " + flag + "=a", Map.of())) {
+      assertThat(service.awaitOutput("or remove it"))
+          .contains("flag " + flag + " has no effect on callers", "set flag " + remedy);
+      assertThat(service.awaitExit()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void anInstanceWarnsOnceOfEachCaThatItsSecretReplaces(@TempDir Path directory) throws Exception {
+    String line = MainProcess.INSTANCE + " --trusted-ca-file=a --peer-trusted-ca-file=a";
+    Map<String, String> secret = Map.of("ETCD_JOIN_SECRET", "0123456789abcdef");
+    try (MainProcess service = new MainProcess(directory, line, secret)) {
+      assertThat(service.awaitOutput("instance is ready"))
+          .containsOnlyOnce("flag --trusted-ca-file has no effect on callers: the shared secret")
+          .containsOnlyOnce("flag --peer-trusted-ca-file has no effect on callers: the shared");
     }
   }
 

@@ -25,7 +25,7 @@ class AllowListsTest {
   private static final String CLIENTS =
       "client-transport-security:;  cert-file: c;  key-file: k;  trusted-ca-file: ca;  ";
   private static final String PEERS =
-      "peer-transport-security:;  cert-file: c;  key-file: k;  client-cert-auth: true;  ";
+      "peer-transport-security:;  cert-file: c;  key-file: k;  trusted-ca-file: ca;  ";
 
   @ParameterizedTest
   @ValueSource(strings = {"listen-client-urls: HTTPS", "listen-metrics-urls: HTTPS", "join: a:1"})
@@ -69,15 +69,6 @@ class AllowListsTest {
         .contains("has no effect", "allowed-hostname");
   }
 
-  @Test
-  void namesWithoutACaGetAWarning() {
-    String text = "client-transport-security: {auto-tls: true, allowed-cn: [a]}";
-    assertThat(TlsWarnings.ofMember(file(text + ";listen-client-urls: HTTPS")))
-        .singleElement()
-        .asString()
-        .contains("allowed-cn' (line 1) has no effect on callers");
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -95,7 +86,7 @@ class AllowListsTest {
         List.of(
             KEYS + CAS,
             KEYS + URLS,
-            "--auto-tls --peer-auto-tls" + CAS + URLS,
+            "--auto-tls --peer-auto-tls" + URLS,
             "--join=a:1 --join-secret-file=s" + CAS + URLS)) {
       ServerConfig config = config(flags(unused + " " + flag));
       assertThat(config.clientTls().allowedHosts()).isEmpty();

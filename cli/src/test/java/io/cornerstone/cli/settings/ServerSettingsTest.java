@@ -76,6 +76,7 @@ class ServerSettingsTest {
             "--max-txn-ops=14");
     assertThat(config)
         .usingRecursiveComparison()
+        .ignoringFieldsMatchingRegexes(".*settingNames")
         .isEqualTo(
             ServerConfig.DEFAULT
                 .withHttp(HttpConfig.DEFAULT.withCorsOrigins(Set.of("*")))

@@ -43,7 +43,7 @@ class TlsSettingsTest {
                 + " --cipher-suites=TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,"
                 + "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305"
                 + " --peer-auto-tls --self-signed-cert-validity=2"
-                + " --peer-skip-client-san-verification --peer-cert-allowed-cn=x");
+                + " --peer-skip-client-san-verification");
     TlsConfig clients = config.clientTls();
     assertThat(clients.identity()).contains(new TlsIdentity.Files(Path.of("c"), Path.of("k")));
     assertThat(clients.clientIdentity())
@@ -58,7 +58,9 @@ class TlsSettingsTest {
             "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
     assertThat(config.peerTls().selfSignedValidity()).contains(Duration.ofDays(730));
     assertThat(config.peerTls().checksAddress()).isFalse();
-    assertThat(config.peerTls().allowedNames()).containsExactly("x");
+    String peers =
+        "--peer-cert-file=c --peer-key-file=k --peer-client-cert-auth --peer-cert-allowed-cn=x";
+    assertThat(config("--auto-tls " + peers).peerTls().allowedNames()).containsExactly("x");
   }
 
   @Test
@@ -78,14 +80,6 @@ class TlsSettingsTest {
     ServerConfig config =
         ServerSettings.toConfig(CommandLine.read(ServerFlags.table(), flags, Map.of()));
     assertThat(config.clientTls().cipherSuites()).containsExactly(suite);
-  }
-
-  /** The server warns of them. */
-  @Test
-  void rulesWithoutEffectArePassedOn() {
-    final ServerConfig config = config("--auto-tls --client-cert-auth --peer-auto-tls");
-    assertThat(config.clientTls().requiresCertificate()).isTrue();
-    assertThat(config.peerTls().requiresCertificate()).isFalse();
   }
 
   /** The texts are those of etcd 3.6. */

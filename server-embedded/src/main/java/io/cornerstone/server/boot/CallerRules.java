@@ -1,53 +1,185 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.server.ListenerConfig;
+import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.TlsConfig;
+import io.cornerstone.server.instance.SeedLookup;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The rules that are set for the callers of one port, by the names under which the user has set
- * them. Finds those that have no effect.
+ * The rules for the certificates of one port's callers. Decides which of those without effect stop
+ * the start, and which only get a warning.
  *
- * <p>The warnings say "on callers", since the peer rules still apply to the members that this one
+ * <p>The messages say "on callers", since the peer rules still apply to the members that this one
  * calls.
  *
- * @param demands the rules that make the port ask for a certificate
- * @param filters the rules that only judge a certificate: allow lists and revocation lists
+ * @param urls the URLs of the port
+ * @param metricsUrls further URLs with the same rules, which may be plain since they serve no keys
+ * @param verifiesMembers whether the CA also verifies the members that this one calls
  */
-public record CallerRules(List<String> demands, List<String> filters) {
-  /** Returns a warning for each rule. */
-  public List<String> allWithoutEffect(String reason) {
-    return Stream.concat(demands.stream(), filters.stream())
-        .map(rule -> warning(rule, reason))
-        .toList();
+record CallerRules(
+    TlsConfig tls,
+    SettingNames names,
+    List<URI> urls,
+    List<URI> metricsUrls,
+    boolean verifiesMembers) {
+  static CallerRules ofClients(ServerConfig config) {
+    final ListenerConfig on = config.listeners();
+    return new CallerRules(
+        config.clientTls(),
+        SettingNames.ofClients(config.clientTls()),
+        concat(on.clientUrls(), on.httpUrls()),
+        on.metricsUrls(),
+        /* verifiesMembers= */ false);
   }
 
-  /**
-   * Returns the warnings for settings that some {@code https} URL uses.
-   *
-   * @param urls the URLs of the port, without those for metrics
-   * @param isSelfSigned whether the port has auto TLS, for which {@link TlsSetup} warns of demands
-   * @param caSetting the name of the setting for the CA
-   */
-  public List<String> withoutEffectDespiteTls(
-      List<URI> urls, boolean isSelfSigned, String caSetting) {
-    if (demands.isEmpty()) {
-      return allWithoutEffect("they need no certificate without " + caSetting);
+  static CallerRules ofPeers(ServerConfig config) {
+    return new CallerRules(
+        config.peerTls(),
+        SettingNames.ofPeers(config.peerTls()),
+        config.listeners().peerUrls(),
+        List.of(),
+        /* verifiesMembers= */ true);
+  }
+
+  static CallerRules ofProxy(TlsConfig tls, URI url, List<URI> metricsUrls) {
+    return new CallerRules(
+        tls, SettingNames.ofProxy(tls), List.of(url), metricsUrls, /* verifiesMembers= */ false);
+  }
+
+  /** Returns why the port must not open; empty if it may. */
+  Optional<String> refusal() {
+    if (TlsSetup.hasSecret(tls)) {
+      return Optional.empty(); // TlsSetup refuses its http URLs.
     }
-    final String open =
-        urls.stream()
-            .filter(url -> "http".equals(url.getScheme()))
-            .map(URI::toString)
-            .collect(Collectors.joining(" and "));
-    return open.isEmpty() || isSelfSigned
+    if (!usesTls()) {
+      return refusalWithoutTls();
+    }
+    if (tls.identity().isEmpty()) {
+      return tls.selfSignedValidity().isEmpty()
+          ? Optional.empty() // TlsSetup reports the missing certificate.
+          : refusal(
+              concat(demands(), filters()),
+              "a port with a self-signed certificate admits all callers",
+              "set " + names.certificate());
+    }
+    if (demands().isEmpty()) {
+      return refusal(filters(), "they need no certificate", "set " + names.ca());
+    }
+    if (!hasCa() && !hasAllowList()) {
+      return Optional.of(
+          "%s alone admits every certificate of the JVM's trust store: set %s, or an allow list with %s"
+              .formatted(names.requiredCertificate(), names.ca(), names.allowedHosts()));
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> refusalWithoutTls() {
+    final List<URI> exposed = urls.stream().filter(url -> !isLocal(url)).toList();
+    if (exposed.isEmpty()) {
+      return Optional.empty();
+    }
+    final List<String> rules = concat(demands(), filters());
+    return refusal(
+        rules.stream().filter(rule -> !(verifiesMembers && rule.equals(names.ca()))).toList(),
+        "%s has no https URL, so anybody can call %s".formatted(names.urls(), text(exposed)),
+        "serve https with " + names.certificate());
+  }
+
+  private static Optional<String> refusal(List<String> rules, String reason, String remedy) {
+    final String all = rules.size() == 1 ? "it" : String.join(" and ", rules);
+    return rules.stream()
+        .findFirst()
+        .map(rule -> "%s; %s, or remove %s".formatted(noEffect(rule, reason), remedy, all));
+  }
+
+  /** Returns the warnings for a port that has no {@link #refusal()}. */
+  List<String> warnings() {
+    if (TlsSetup.hasSecret(tls)) {
+      return List.of(); // Its URLs without TLS can only be Unix sockets.
+    }
+    if (!usesTls()) {
+      final String reason = "%s has no https URL: %s".formatted(names.urls(), urls);
+      return concat(demands(), filters()).stream().map(rule -> noEffect(rule, reason)).toList();
+    }
+    final List<URI> plain = urls.stream().filter(url -> "http".equals(url.getScheme())).toList();
+    return plain.isEmpty() || demands().isEmpty()
         ? List.of()
         : List.of(
             "%s has no effect on callers of %s, who need no certificate: use only https URLs"
-                .formatted(demands.get(0), open));
+                .formatted(demands().get(0), text(plain)));
   }
 
-  public static String warning(String rule, String reason) {
+  /** Returns whether a URL of the port, not one for metrics, asks for a certificate of a CA. */
+  boolean verifiesCallers() {
+    return urls.stream().anyMatch(TlsSetup::isHttps)
+        && tls.identity().isPresent()
+        && !demands().isEmpty();
+  }
+
+  /** Returns whether only this machine reaches the port. */
+  boolean isLocal() {
+    return urls.stream().allMatch(CallerRules::isLocal);
+  }
+
+  private static boolean isLocal(URI url) {
+    return url.getScheme().startsWith("unix") || SeedLookup.isLoopback(Endpoints.requireHost(url));
+  }
+
+  boolean hasCa() {
+    return TlsSetup.trusted(tls) != null;
+  }
+
+  boolean hasAllowList() {
+    return !tls.allowedNames().isEmpty() || !tls.allowedHosts().isEmpty();
+  }
+
+  private boolean usesTls() {
+    return concat(urls, metricsUrls).stream().anyMatch(TlsSetup::isHttps);
+  }
+
+  /** Returns the rules that make the port ask for a certificate. */
+  private List<String> demands() {
+    final List<String> set = new ArrayList<>();
+    if (hasCa()) {
+      set.add(names.ca());
+    }
+    if (tls.requiresCertificate()) {
+      set.add(names.requiredCertificate());
+    }
+    return set;
+  }
+
+  /** Returns the rules that only judge a certificate. */
+  private List<String> filters() {
+    final List<String> set = new ArrayList<>();
+    if (tls.revocationList().isPresent()) {
+      set.add(names.revocationList());
+    }
+    if (!tls.allowedHosts().isEmpty()) {
+      set.add(names.allowedHosts());
+    }
+    if (!tls.allowedNames().isEmpty()) {
+      set.add(names.allowedNames());
+    }
+    return set;
+  }
+
+  static String noEffect(String rule, String reason) {
     return rule + " has no effect on callers: " + reason;
+  }
+
+  private static String text(List<URI> urls) {
+    return urls.stream().map(URI::toString).collect(Collectors.joining(" and "));
+  }
+
+  private static <T> List<T> concat(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).toList();
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The part of the configuration that decides the {@link SecurityWarnings}, and is no API. {@link
+ * The part of the configuration that decides the messages of a start, and is no API. {@link
  * ServerAccess#config} returns the implementation.
  */
 public interface ConfigAccess {
@@ -17,8 +17,9 @@ public interface ConfigAccess {
   /** Returns whether the last CAs that were set are an empty list. */
   boolean hasEmptyCaList(TlsConfig tls);
 
-  boolean areRulesReported(TlsConfig tls);
+  /** Returns empty if the settings come from Java calls. */
+  Optional<SettingNames> settingNames(TlsConfig tls);
 
-  /** For the program, which reports rules without effect itself, by the names of their flags. */
-  TlsConfig withRulesReported(TlsConfig tls);
+  /** For the program, whose users know flags, variables or keys. */
+  TlsConfig withSettingNames(TlsConfig tls, SettingNames names);
 }

@@ -79,6 +79,7 @@ public final class InstanceRun {
       opened.push(lasting::close);
       final InstanceParts.Bound bound = parts.bind(plan, plan.peerUrls(), files.dataDir());
       final ServerConfig planned = plan.listeningOn(bound.peerPort().urls().get(0));
+      CallerCheck.check(planned);
       final ServerConfig config =
           planned.withStorage(planned.storage().withDataDir(files.dataDir()));
       final ChannelCredentials peerTls =

@@ -140,6 +140,9 @@ public final class ServerRun {
       throw new ServerStartException(problem.get());
     }
     ClusterCheck.check(config);
+    if (seams.peerPort().isEmpty()) { // An instance checks at its own start.
+      CallerCheck.check(config);
+    }
     final ServerRun run = new ServerRun(config, seams);
     try {
       run.begin();

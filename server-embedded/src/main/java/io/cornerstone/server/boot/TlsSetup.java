@@ -122,11 +122,6 @@ public final class TlsSetup {
       throw new ServerStartException(
           "%sTls has no certificate, which %s needs".formatted(kind, encrypted.get()));
     }
-    final boolean hasRules =
-        tls.requiresCertificate() || tls.trustedCaFile().isPresent() || !tls.trustedCas().isEmpty();
-    if (tls.identity().isEmpty() && hasRules) {
-      log.warn("{} auto TLS accepts all callers; ignoring the rules for their certificates", kind);
-    }
     return Optional.of(
         created(
             kind,

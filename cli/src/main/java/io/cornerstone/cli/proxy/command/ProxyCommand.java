@@ -11,7 +11,6 @@ import io.cornerstone.cli.log.LogSettings;
 import io.cornerstone.cli.log.ProcessLog;
 import io.cornerstone.cli.proxy.GrpcProxy;
 import io.cornerstone.cli.settings.LogSetup;
-import io.cornerstone.cli.settings.TlsWarnings;
 import io.cornerstone.cli.systemd.Systemd;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -52,7 +51,6 @@ public final class ProxyCommand {
       LogSetup.apply(
           LogSettings.DEFAULT.withLevel(values.get(ProxyFlags.DEBUG) ? "debug" : "info"), out, err);
       values.warnings().forEach(LoggerFactory.getLogger(ProxyCommand.class)::warn);
-      TlsWarnings.ofProxy(values).forEach(LoggerFactory.getLogger(ProxyCommand.class)::warn);
       return serve(GrpcProxy.start(ProxyFlags.toConfig(values)));
     } catch (BadUsageException e) {
       err.println("cornerstone-server: " + e.getMessage());

@@ -12,7 +12,6 @@ import io.cornerstone.cli.proxy.ProxyConfig;
 import io.cornerstone.cli.settings.LimitSettings;
 import io.cornerstone.cli.settings.TlsFlags;
 import io.cornerstone.cli.settings.TlsSettings;
-import io.cornerstone.cli.settings.TlsWarnings;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.internal.input.Endpoints;
@@ -231,7 +230,7 @@ public final class ProxyFlags {
     given.put(
         TlsFlags.CIPHER_SUITES.name(),
         new FlagValues.Given(values.get(SUITES), values.source(SUITES)));
-    return TlsWarnings.reported(TlsSettings.proxyClients(new FlagValues(given, List.of(), false)));
+    return TlsSettings.proxyClients(new FlagValues(given, List.of(), false), LISTEN_ADDR);
   }
 
   private static TlsFiles memberTls(FlagValues values) {

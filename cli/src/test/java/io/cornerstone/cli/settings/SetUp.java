@@ -1,0 +1,41 @@
+package io.cornerstone.cli.settings;
+
+import com.google.common.base.Splitter;
+import io.cornerstone.cli.flags.CommandLine;
+import io.cornerstone.server.ServerConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the settings of a process from a short text. */
+final class SetUp {
+  private SetUp() {}
+
+  /**
+   * Converts the settings as the program does.
+   *
+   * @param text has flags and variables, and after {@code FILE} the content of a configuration file
+   * @param directory receives that file
+   */
+  static ServerConfig read(String text, Path directory) throws IOException {
+    final List<String> parts = Splitter.onPattern("\\bFILE\\s").limit(2).splitToList(text);
+    final List<String> arguments = new ArrayList<>();
+    final Map<String, String> variables = new HashMap<>();
+    for (String word : Splitter.onPattern("\\s").omitEmptyStrings().split(parts.get(0))) {
+      if (word.startsWith("ETCD_")) {
+        final int equals = word.indexOf('=');
+        variables.put(word.substring(0, equals), word.substring(equals + 1));
+      } else {
+        arguments.add(word);
+      }
+    }
+    if (parts.size() > 1) {
+      arguments.add("--config-file=" + Files.writeString(directory.resolve("file"), parts.get(1)));
+    }
+    return ServerSettings.toConfig(CommandLine.read(ServerFlags.table(), arguments, variables));
+  }
+}
