@@ -1,6 +1,7 @@
 package io.cornerstone.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.internal.input.TlsManagers;
 import io.cornerstone.server.tls.TestAuthority;
@@ -19,13 +20,15 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The start warns if the peer port admits callers whom the client port refuses. */
+/** A peer port that admits callers whom the client port refuses stops the start, or warns. */
 class OpenPeerPortIT {
   private static final String TEXT = "at the peer port";
   private static final List<URI> HTTP = List.of(URI.create("http://127.0.0.1:0"));
   private static final List<URI> HTTPS = List.of(URI.create("https://127.0.0.1:0"));
   private static final ListenerConfig ENCRYPTED =
       ListenerConfig.DEFAULT.withClientUrls(HTTPS).withPeerUrls(HTTPS);
+  private static final ListenerConfig EXPOSED =
+      ENCRYPTED.withPeerUrls(List.of(URI.create("https://0.0.0.0:0")));
   private static final TestAuthority AUTHORITY = new TestAuthority();
   private static final TlsConfig OPEN =
       TlsConfig.DEFAULT.withCertificate(AUTHORITY.issue("server", "127.0.0.1"));
@@ -36,13 +39,44 @@ class OpenPeerPortIT {
   @TempDir private Path directory;
 
   @Test
+  void beyondLoopbackTheStartIsRefused() throws Exception {
+    final TlsConfig revoking = revoking(MUTUAL);
+    assertThatThrownBy(() -> member(EXPOSED, NAMES, MUTUAL))
+        .isInstanceOf(ServerStartException.class)
+        .hasMessageContainingAll(TEXT, "peerTls.withAllowedNames");
+    assertThatThrownBy(() -> member(EXPOSED, revoking, MUTUAL))
+        .isInstanceOf(ServerStartException.class)
+        .hasMessageContainingAll(TEXT, "peerTls.withRevocationList");
+    assertThat(member(EXPOSED, revoking, revoking)).isEmpty();
+    assertThat(member(EXPOSED, MUTUAL, MUTUAL)).isEmpty();
+    assertThat(member(EXPOSED.withPeerUrls(List.of(URI.create("http://0.0.0.0:0"))), NAMES, MUTUAL))
+        .isEmpty();
+  }
+
+  @Test
+  void anInstanceIsRefusedToo() throws Exception {
+    final String address = "127.0.0.1:" + FreePorts.one();
+    final ServerConfig config =
+        ServerConfig.DEFAULT
+            .withStorage(StorageConfig.DEFAULT.withDataDir(directory.resolve("data")))
+            .withListeners(
+                EXPOSED.withAdvertisedPeerUrls(List.of(URI.create("https://" + address))))
+            .withClientTls(revoking(MUTUAL))
+            .withPeerTls(MUTUAL);
+    assertThatThrownBy(
+            () -> ClusterInstance.start(JoinConfig.of(address).withVoters(1), config).close())
+        .isInstanceOf(ServerStartException.class)
+        .hasMessageContaining("peerTls.withRevocationList");
+  }
+
+  @Test
   void anAllowListNeedsAnAllowListForPeers() throws Exception {
     for (TlsConfig peers : List.of(MUTUAL, revoking(MUTUAL))) {
       for (TlsConfig clients : List.of(NAMES, revoking(HOSTS))) {
         assertThat(member(ENCRYPTED, clients, peers))
             .singleElement()
             .asString()
-            .contains("allow list", "--peer-cert-allowed-cn", "peerTls.withAllowedNames");
+            .contains("allow list", "peerTls.withAllowedNames");
       }
     }
     assertThat(member(ENCRYPTED, NAMES, HOSTS)).isEmpty();
@@ -54,7 +88,7 @@ class OpenPeerPortIT {
     assertThat(member(ENCRYPTED, revoking(MUTUAL), MUTUAL))
         .singleElement()
         .asString()
-        .contains("revocation list", "--peer-crl-file", "peerTls.withRevocationList");
+        .contains("revocation list", "peerTls.withRevocationList");
     assertThat(member(ENCRYPTED, revoking(MUTUAL), revoking(MUTUAL))).isEmpty();
     assertThat(member(ENCRYPTED, revoking(MUTUAL), NAMES)).isEmpty();
   }

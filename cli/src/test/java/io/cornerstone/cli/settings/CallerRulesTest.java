@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.cli.flags.BadUsageException;
+import io.cornerstone.server.tls.TestAuthority;
+import io.cornerstone.server.x509.Pem;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,6 +92,17 @@ class CallerRulesTest {
       })
   void theseStart(String settings) {
     assertThatCode(() -> read(settings)).doesNotThrowAnyException();
+  }
+
+  @Test
+  void anOpenPeerPortNamesTheFlagThatClosesIt() throws Exception {
+    final Path ca =
+        Files.writeString(directory.resolve("ca"), Pem.text(new TestAuthority().certificate()));
+    final String settings =
+        "CLIENTS=TLS PEERS=TLS KEYS --client-crl-file=crl --trusted-ca-file=%s --peer-trusted-ca-file=%s"
+            .formatted(ca, ca);
+    assertThatThrownBy(() -> read(settings)).hasMessageContaining("set flag --peer-crl-file,");
+    assertThatCode(() -> read(settings + " --peer-crl-file=crl")).doesNotThrowAnyException();
   }
 
   private void read(String settings) throws IOException {

@@ -18,7 +18,11 @@ public final class CallerCheck {
    */
   public static void check(ServerConfig config) {
     refuse(CallerRules.ofClients(config).refusal());
-    refuse(CallerRules.ofPeers(config).refusal());
+    final CallerRules peers = CallerRules.ofPeers(config);
+    refuse(peers.refusal());
+    if (!peers.isLocal()) {
+      refuse(OpenPeerPort.fault(config));
+    }
   }
 
   /** As {@link #check}, for a proxy, which has one URL for clients. */

@@ -116,10 +116,11 @@ record CallerRules(
                 .formatted(demands().get(0), text(plain)));
   }
 
-  /** Returns whether a URL of the port, not one for metrics, asks for a certificate of a CA. */
+  /** Auto TLS verifies no caller, and a shared secret gives all callers the same certificate. */
   boolean verifiesCallers() {
     return urls.stream().anyMatch(TlsSetup::isHttps)
         && tls.identity().isPresent()
+        && !TlsSetup.hasSecret(tls)
         && !demands().isEmpty();
   }
 

@@ -2,11 +2,9 @@ package io.cornerstone.server.boot;
 
 import io.cornerstone.internal.input.Source;
 import io.cornerstone.internal.input.TlsManagers;
-import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.TlsConfig;
 import java.io.IOException;
-import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -14,42 +12,29 @@ import java.util.Optional;
 
 /** Finds out whether the peer port admits callers whom the lists of the client port refuse. */
 final class OpenPeerPort {
-  private static final String WARNING =
+  private static final String FAULT =
       "a caller whom the %s of the client port refuses can act as a member at the peer port, which"
           + " trusts the same CA; set %s, or give the members a CA of their own";
 
   private OpenPeerPort() {}
 
-  static Optional<String> warning(ServerConfig config) {
-    final ListenerConfig on = config.listeners();
-    final TlsConfig clients = config.clientTls();
-    final TlsConfig peers = config.peerTls();
+  /** Returns the fault with its remedy. It stops the start unless the peer port is on loopback. */
+  static Optional<String> fault(ServerConfig config) {
+    final CallerRules clients = CallerRules.ofClients(config);
+    final CallerRules peers = CallerRules.ofPeers(config);
     final String line;
-    if (hasAllowList(peers)) {
+    if (peers.hasAllowList()) {
       return Optional.empty();
-    } else if (hasAllowList(clients)) {
-      line = WARNING.formatted("allow list", "--peer-cert-allowed-cn or peerTls.withAllowedNames");
-    } else if (clients.revocationList().isPresent() && peers.revocationList().isEmpty()) {
-      line = WARNING.formatted("revocation list", "--peer-crl-file or peerTls.withRevocationList");
+    } else if (clients.hasAllowList()) {
+      line = FAULT.formatted("allow list", peers.names().allowedNames());
+    } else if (clients.tls().revocationList().isPresent()
+        && peers.tls().revocationList().isEmpty()) {
+      line = FAULT.formatted("revocation list", peers.names().revocationList());
     } else {
       return Optional.empty();
     }
-    final boolean bothVerify =
-        (verifiesCallers(clients, on.clientUrls()) || verifiesCallers(clients, on.httpUrls()))
-            && verifiesCallers(peers, on.peerUrls());
-    return bothVerify && shareCa(clients, peers) ? Optional.of(line) : Optional.empty();
-  }
-
-  private static boolean hasAllowList(TlsConfig tls) {
-    return !tls.allowedNames().isEmpty() || !tls.allowedHosts().isEmpty();
-  }
-
-  /** Auto TLS verifies no caller, and a shared secret gives all callers the same certificate. */
-  private static boolean verifiesCallers(TlsConfig tls, List<URI> urls) {
-    return urls.stream().anyMatch(TlsSetup::isHttps)
-        && tls.identity().isPresent()
-        && !TlsSetup.hasSecret(tls)
-        && (tls.requiresCertificate() || TlsSetup.trusted(tls) != null);
+    final boolean bothVerify = clients.verifiesCallers() && peers.verifiesCallers();
+    return bothVerify && shareCa(clients.tls(), peers.tls()) ? Optional.of(line) : Optional.empty();
   }
 
   private static boolean shareCa(TlsConfig clients, TlsConfig peers) {

@@ -22,7 +22,7 @@ public final class SecurityWarnings {
     final SecurityWarnings warnings = new SecurityWarnings();
     warnings.addPort("clientTls", CallerRules.ofClients(config));
     warnings.addPort("peerTls", CallerRules.ofPeers(config));
-    OpenPeerPort.warning(config).ifPresent(warnings.lines::add);
+    OpenPeerPort.fault(config).ifPresent(warnings.lines::add);
     return warnings;
   }
 
