@@ -209,12 +209,18 @@ final class InstancePlan {
         : calls;
   }
 
+  /** A port that the user has not asked for must not be a way around the peer certificates. */
   private URI clientUrl(URI peerUrl) {
+    final CallerRules clients = CallerRules.ofClients(config);
     final boolean hasCertificate = config.clientTls().identity().isPresent();
-    if (!hasCertificate && !isLoopback(peerUrl)) {
+    final boolean checksClients =
+        hasCertificate && (clients.hasCa() || config.clientTls().requiresCertificate());
+    if (checksPeers() && !checksClients) {
+      final SettingNames names = clients.names();
       throw new ServerStartException(
-          "the other instances are clients of this one: set a certificate for clients, or the"
-              + " client URLs");
+          ("the instance has peer certificates, but the client port that it would choose admits"
+                  + " everybody: set %s and %s, or choose the port with %s")
+              .formatted(names.certificate(), names.ca(), names.urls()));
     }
     return at(hasCertificate ? "https" : "http", peerUrl, 0);
   }

@@ -9,6 +9,7 @@ import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
+import io.cornerstone.server.StorageConfig;
 import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.instance.SeedLookup;
@@ -148,6 +149,34 @@ class InstancePlanTest {
     assertRefused(join, listening("http://127.0.0.2:7").withPeerTls(checking));
     assertThat(plan(join, ServerConfig.DEFAULT.withPeerTls(checking)).lookup().scheme())
         .isEqualTo("https");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"https://127.0.0.2:7", "https://192.0.2.1:7"})
+  void besidePeerCertificatesAChosenClientPortChecksItsCallers(String peerUrl) {
+    final TlsConfig own = TlsConfig.DEFAULT.withCertificate(Path.of("cert"), Path.of("key"));
+    final TlsConfig checking = own.withTrustedCa(Path.of("ca"));
+    final ServerConfig config =
+        listening(peerUrl)
+            .withPeerTls(checking)
+            .withStorage(StorageConfig.DEFAULT.withDataDir(Path.of("data")));
+
+    for (TlsConfig open :
+        List.of(own, TlsConfig.DEFAULT, TlsConfig.DEFAULT.withTrustedCa(Path.of("ca")))) {
+      assertThatThrownBy(() -> clientUrls(config.withClientTls(open)))
+          .isInstanceOf(ServerStartException.class)
+          .hasMessageContainingAll("clientTls.withTrustedCa", "ListenerConfig.withClientUrls");
+    }
+    assertThat(clientUrls(config.withClientTls(checking)))
+        .containsExactly(URI.create(peerUrl.replace(":7", ":0")));
+    final List<URI> explicit = List.of(URI.create("http://192.0.2.1:8"));
+    assertThat(clientUrls(config.withListeners(config.listeners().withClientUrls(explicit))))
+        .isEqualTo(explicit);
+  }
+
+  private static List<URI> clientUrls(ServerConfig config) {
+    final InstancePlan plan = plan(JoinConfig.of("127.0.0.2:7,127.0.0.3:7"), config);
+    return plan.listeningOn(plan.peerUrls().get(0)).listeners().clientUrls();
   }
 
   private static void assertRefused(JoinConfig join, ServerConfig config) {
