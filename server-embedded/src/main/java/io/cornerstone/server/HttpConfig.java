@@ -1,6 +1,5 @@
 package io.cornerstone.server;
 
-import java.util.Collections;
 import java.util.Set;
 
 /**
@@ -10,10 +9,7 @@ import java.util.Set;
  */
 public final class HttpConfig {
   /** The JSON gateway and metrics without call durations. */
-  public static final HttpConfig DEFAULT =
-
-      // The server knows these origins by their identity; withCorsOrigins copies such a set.
-      new HttpConfig(true, false, Collections.singleton("*"), Set.of("*"));
+  public static final HttpConfig DEFAULT = new HttpConfig(true, false, Set.of(), Set.of("*"));
 
   private final boolean hasJsonGateway;
   private final boolean hasCallDurations;
@@ -42,17 +38,17 @@ public final class HttpConfig {
   }
 
   /**
-   * Returns the origins that may make cross-origin requests; empty or {@code *} allows all. Default
-   * {@code *}. A member that chooses its client port itself refuses all web pages there, except
-   * those that {@link #withCorsOrigins} has allowed.
+   * Returns the origins whose web pages may call the client ports; {@code *} allows all. A request
+   * with another origin gets status 403. Default empty, which allows none. The ports for metrics
+   * refuse no origin.
    */
   public Set<String> corsOrigins() {
     return corsOrigins;
   }
 
   /**
-   * Returns the allowed values of the {@code Host} header, without port; empty or {@code *} allows
-   * all. Default {@code *}.
+   * Returns the allowed values of the {@code Host} header, without port; {@code *} allows all.
+   * Default {@code *}.
    */
   public Set<String> allowedHosts() {
     return allowedHosts;
@@ -68,14 +64,23 @@ public final class HttpConfig {
     return new HttpConfig(hasJsonGateway, areIncluded, corsOrigins, allowedHosts);
   }
 
-  /** Sets the origins that may make cross-origin requests. */
+  /**
+   * Sets the origins whose web pages may call the client ports, such as {@code https://a.example}.
+   */
   public HttpConfig withCorsOrigins(Set<String> origins) {
     return new HttpConfig(
         hasJsonGateway, hasCallDurations, Check.names("corsOrigins", origins), allowedHosts);
   }
 
-  /** Sets the allowed values of the {@code Host} header. */
+  /**
+   * Sets the allowed values of the {@code Host} header.
+   *
+   * @throws IllegalArgumentException if the set is empty
+   */
   public HttpConfig withAllowedHosts(Set<String> hosts) {
+    if (Check.notNull("allowedHosts", hosts).isEmpty()) {
+      throw new IllegalArgumentException("allowedHosts must name a host, or * to allow all");
+    }
     return new HttpConfig(hasJsonGateway, hasCallDurations, corsOrigins, hosts);
   }
 }

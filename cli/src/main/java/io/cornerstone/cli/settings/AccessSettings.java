@@ -1,7 +1,6 @@
 package io.cornerstone.cli.settings;
 
 import io.cornerstone.cli.flags.BadUsageException;
-import io.cornerstone.cli.flags.Flag;
 import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.GoDuration;
@@ -54,15 +53,6 @@ public final class AccessSettings {
     final List<String> warnings = new ArrayList<>();
     if (type(text).equals("jwt") && !unknown.isEmpty()) {
       warnings.add("unknown JWT options: " + String.join(", ", unknown));
-    }
-    // Neither default is empty, and an empty variable or key of a file counts as not set.
-    for (Flag<Set<String>> list : List.of(SecurityFlags.HOST_WHITELIST, SecurityFlags.CORS)) {
-      if (values.get(list).isEmpty()) {
-        warnings.add(
-            values.source(list)
-                + " has only empty entries, so it allows all, unlike in etcd: name what it allows,"
-                + " or set it to *");
-      }
     }
     return warnings;
   }

@@ -1,5 +1,6 @@
 package io.cornerstone.cli.settings;
 
+import io.cornerstone.cli.flags.BadUsageException;
 import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.server.HttpConfig;
 import io.cornerstone.server.ListenerConfig;
@@ -22,6 +23,12 @@ final class ListenerSettings {
   }
 
   static HttpConfig http(FlagValues values) {
+    // An empty variable or key of a file counts as not set, and so has the default.
+    if (values.get(SecurityFlags.HOST_WHITELIST).isEmpty()) {
+      throw new BadUsageException(
+          values.source(SecurityFlags.HOST_WHITELIST)
+              + " has only empty entries: name the hosts that it allows, or set it to *");
+    }
     return HttpConfig.DEFAULT
         .withJsonGateway(values.get(MemberFlags.ENABLE_GRPC_GATEWAY))
         .withCallDurations(values.get(MonitoringFlags.METRICS).equals("extensive"))

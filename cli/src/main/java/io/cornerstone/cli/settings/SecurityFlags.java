@@ -15,8 +15,8 @@ public final class SecurityFlags {
       IN_SECURITY.works(
           "cors",
           FlagType.WORDS,
-          "*",
-          "Allowed CORS origins, separated by commas; * allows all. So does an empty list, with a warning.");
+          "",
+          "Origins whose web pages may call the client ports, separated by commas; * allows all.");
 
   public static final Flag<Set<String>> HOST_WHITELIST =
       IN_SECURITY.works(
@@ -24,7 +24,7 @@ public final class SecurityFlags {
           FlagType.WORDS,
           "*",
           "Allowed host names in the Host header of HTTP requests, separated by commas; *"
-              + " allows all. So does an empty list, with a warning.");
+              + " allows all.");
 
   private static final FlagGroup IN_AUTH = new FlagGroup(TABLE, Flag.Group.AUTH);
 

@@ -1,46 +1,46 @@
 package io.cornerstone.cli.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.cli.flags.CommandLine;
-import io.cornerstone.cli.flags.ConfigFile;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
+import io.cornerstone.cli.flags.BadUsageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An empty list of hosts or origins allows all. That gets a warning, unless it is not set. */
+/** An empty list of origins allows none, and an empty list of hosts stops the start. */
 class EmptyHttpListsTest {
+  @TempDir private Path directory;
+
   @ParameterizedTest
-  @ValueSource(strings = {"host-whitelist", "cors"})
-  void emptyEntriesGetAWarning(String name) {
-    for (List<String> warnings :
-        List.of(flag(name, ""), flag(name, " , "), variable(name, ","), key(name, "','"))) {
-      assertThat(warnings).singleElement().asString().contains("only empty entries", "allows all");
-    }
-    assertThat(flag(name, "").get(0)).startsWith("flag --" + name);
+  @ValueSource(strings = {"", "--cors=", "--cors=,", "ETCD_CORS=", "FILE cors:", "FILE cors: ','"})
+  void noOriginIsAllowed(String settings) throws IOException {
+    assertThat(SetUp.read(settings, directory).http().corsOrigins()).isEmpty();
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"host-whitelist", "cors"})
-  void aValueThatIsNotSetOrHasAnEntryGetsNone(String name) {
-    assertThat(List.of(variable(name, ""), key(name, ""), key(name, "''"))).allMatch(List::isEmpty);
-    assertThat(List.of(flag(name, "*"), flag(name, ",a"))).allMatch(List::isEmpty);
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          --host-whitelist=        | flag --host-whitelist
+          ETCD_HOST_WHITELIST=,    | environment variable ETCD_HOST_WHITELIST
+          FILE host-whitelist: ',' | key 'host-whitelist' (line 1)
+          """)
+  void hostsWithOnlyEmptyEntriesAreRefused(String settings, String source) {
+    assertThatThrownBy(() -> SetUp.read(settings, directory))
+        .isInstanceOf(BadUsageException.class)
+        .hasMessageStartingWith(source + " has only empty entries");
   }
 
-  private static List<String> flag(String name, String value) {
-    return AccessSettings.warnings(
-        CommandLine.read(ServerFlags.table(), List.of("--" + name + "=" + value), Map.of()));
-  }
-
-  private static List<String> variable(String name, String value) {
-    final String variable = "ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
-    return AccessSettings.warnings(
-        CommandLine.read(ServerFlags.table(), List.of(), Map.of(variable, value)));
-  }
-
-  private static List<String> key(String name, String value) {
-    return AccessSettings.warnings(ConfigFile.parse(ServerFlags.table(), name + ": " + value));
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"", "ETCD_HOST_WHITELIST=", "FILE host-whitelist:", "FILE host-whitelist: ''"})
+  void hostsThatAreNotSetAllowAll(String settings) throws IOException {
+    assertThat(SetUp.read(settings, directory).http().allowedHosts()).containsExactly("*");
   }
 }

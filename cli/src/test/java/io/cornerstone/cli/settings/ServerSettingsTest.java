@@ -79,7 +79,6 @@ class ServerSettingsTest {
         .ignoringFieldsMatchingRegexes(".*settingNames")
         .isEqualTo(
             ServerConfig.DEFAULT
-                .withHttp(HttpConfig.DEFAULT.withCorsOrigins(Set.of("*")))
                 .withName("a")
                 .withListeners(
                     ListenerConfig.DEFAULT

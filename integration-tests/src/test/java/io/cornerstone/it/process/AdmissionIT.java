@@ -53,8 +53,7 @@ class AdmissionIT {
           "a comma within an entry",
           "a top-level key",
           "a revocation list in PEM",
-          "a certificate for another address",
-          "`host-whitelist` with only empty entries");
+          "a certificate for another address");
 
   @TempDir private static Path files;
   private static AdmissionCallers callers;
@@ -159,7 +158,7 @@ class AdmissionIT {
         .filteredOn(flag -> flag.group() == Flag.Group.SECURITY)
         .extracting(Flag::name)
         .filteredOn(name -> !covered.contains(name))
-        .containsExactlyInAnyOrder("cors", "self-signed-cert-validity"); // They refuse no caller.
+        .containsExactlyInAnyOrder("cors", "self-signed-cert-validity"); // No row has an origin.
   }
 
   /**

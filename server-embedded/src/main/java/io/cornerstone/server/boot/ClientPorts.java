@@ -1,8 +1,6 @@
 package io.cornerstone.server.boot;
 
 import io.cornerstone.client.internal.local.LocalPort;
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.server.HttpConfig;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
@@ -34,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -197,35 +194,19 @@ final class ClientPorts {
     }
     instruments.begin(services.values());
     clients.serve(services);
-    final HttpRules rules = rules(config);
     final UnaryOperator<HttpServices> withReadiness =
         routes -> {
           readiness.ifPresent(
               check -> routes.addReadiness(member, instruments, check, needsLeader));
           return routes;
         };
-    final HttpRules clientRules = mayBeMeantForPages() ? rules : refusingPages(rules);
-    http.set(new Lazy<>(() -> withReadiness.apply(forClients(member, clientRules))));
+    http.set(new Lazy<>(() -> withReadiness.apply(forClients(member, clientRules(config)))));
     metricsHttp.set(
         new Lazy<>(
-            () -> withReadiness.apply(HttpServices.metricsAlone(member, instruments, rules))));
+            () ->
+                withReadiness.apply(
+                    HttpServices.metricsAlone(member, instruments, metricsRules(config)))));
     metrics.open();
-  }
-
-  /** A user who has set no client port may not know that there is one. */
-  private boolean mayBeMeantForPages() {
-    final List<URI> own = config.listeners().httpUrls();
-    return (own.isEmpty() ? config.listeners().clientUrls() : own)
-        .stream().anyMatch(url -> Endpoints.port(url) > 0);
-  }
-
-  @SuppressWarnings("ReferenceEquality") // A user's own "*" is equal to the default.
-  private HttpRules refusingPages(HttpRules rules) {
-    final Set<String> origins = config.http().corsOrigins();
-    if (origins == HttpConfig.DEFAULT.corsOrigins()) {
-      return rules.refusingPagesExcept(Set.of());
-    }
-    return origins.isEmpty() ? rules : rules.refusingPagesExcept(origins);
   }
 
   private HttpServices forClients(RunningMember member, HttpRules rules) {
@@ -255,7 +236,11 @@ final class ClientPorts {
     httpClients.open();
   }
 
-  static HttpRules rules(ServerConfig config) {
+  static HttpRules clientRules(ServerConfig config) {
+    return metricsRules(config).refusingPages();
+  }
+
+  static HttpRules metricsRules(ServerConfig config) {
     // JSON encodes bytes in base64, which is a third longer.
     return new HttpRules(
         config.http().allowedHosts(),

@@ -10,22 +10,25 @@ import io.cornerstone.server.http.SharedPort;
 import io.cornerstone.server.peer.EventLoops;
 import io.cornerstone.server.tls.TlsAcceptor;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Answers health checks and scrapes on the ports for clients and metrics while an instance has no
  * member. Thread-safe.
  */
 final class VacantPorts {
-  private final List<URI> urls;
+  /** URLs with the same rules for HTTP. */
+  private record Group(List<URI> urls, PortSecurity security) {}
+
+  private final List<Group> groups;
   private final EventLoops loops;
-  private final PortSecurity security;
   private final boolean sharesPorts;
-  private @Nullable Port port;
+  private final List<Port> ports = new ArrayList<>();
 
   VacantPorts(
       ServerConfig config,
@@ -34,21 +37,31 @@ final class VacantPorts {
       Supplier<String> readiness,
       Supplier<String> metrics) {
     final ListenerConfig listeners = config.listeners();
-    final HttpRules rules = ClientPorts.rules(config);
-    final Lazy<HttpServices> http =
-        new Lazy<>(() -> HttpServices.withoutMember(readiness, metrics, rules));
-    this.urls =
-        Stream.of(listeners.clientUrls(), listeners.httpUrls(), listeners.metricsUrls())
-            .flatMap(List::stream)
-            .filter(url -> Endpoints.port(url) != 0) // Nobody knows these.
-            .toList();
+    final Function<HttpRules, PortSecurity> serving =
+        rules -> {
+          final Lazy<HttpServices> http =
+              new Lazy<>(() -> HttpServices.withoutMember(readiness, metrics, rules));
+          return new PortSecurity(
+              SharedPort.ofHttp(() -> http.get().newConnection())
+                  .within(() -> http.get().clients(), ClientMemory.Use.CONNECTION),
+              tls);
+        };
+    this.groups =
+        List.of(
+            new Group(
+                fixed(
+                    Stream.concat(listeners.clientUrls().stream(), listeners.httpUrls().stream())),
+                serving.apply(ClientPorts.clientRules(config))),
+            new Group(
+                fixed(listeners.metricsUrls().stream()),
+                serving.apply(ClientPorts.metricsRules(config))));
     this.loops = loops;
-    this.security =
-        new PortSecurity(
-            SharedPort.ofHttp(() -> http.get().newConnection())
-                .within(() -> http.get().clients(), ClientMemory.Use.CONNECTION),
-            tls);
     this.sharesPorts = listeners.sharesPorts();
+  }
+
+  /** Nobody knows the ports that the system chooses. */
+  private static List<URI> fixed(Stream<URI> urls) {
+    return urls.filter(url -> Endpoints.port(url) != 0).toList();
   }
 
   /**
@@ -57,22 +70,29 @@ final class VacantPorts {
    * @throws io.cornerstone.server.ServerStartException if a URL cannot be bound
    */
   synchronized void open() {
-    if (port == null) {
-      port =
-          Port.bind(
-              urls,
-              loops,
-              security::credentials,
-              builder -> SharedPort.configure(sharesPorts ? loops.sharingPort(builder) : builder));
-      port.open();
+    if (!ports.isEmpty()) {
+      return;
     }
+    try {
+      groups.forEach(group -> ports.add(bind(group)));
+    } catch (RuntimeException | Error e) {
+      close();
+      throw e;
+    }
+    ports.forEach(Port::open);
+  }
+
+  private Port bind(Group group) {
+    return Port.bind(
+        group.urls(),
+        loops,
+        group.security()::credentials,
+        builder -> SharedPort.configure(sharesPorts ? loops.sharingPort(builder) : builder));
   }
 
   /** Frees the ports. Idempotent. */
   synchronized void close() {
-    if (port != null) {
-      port.close();
-      port = null;
-    }
+    ports.forEach(Port::close);
+    ports.clear();
   }
 }

@@ -212,7 +212,8 @@ public final class HttpConnection extends ChannelDuplexHandler {
       return;
     }
     if (!rules.isOriginAllowed(request.headers())) {
-      refuse(begun, 403, "this origin is refused: allow it with HttpConfig.withCorsOrigins");
+      refuse(
+          begun, 403, "this origin is refused: allow it with --cors or HttpConfig.withCorsOrigins");
       return;
     }
     rules.addCorsHeaders(request.headers(), extra);

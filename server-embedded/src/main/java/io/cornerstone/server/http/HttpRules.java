@@ -10,7 +10,8 @@ import java.util.Set;
  *
  * @param hostWhitelist allowed values of the Host header, without port; empty or {@code *} allows
  *     all
- * @param corsOrigins origins allowed to make cross-origin requests; empty or {@code *} allows all
+ * @param corsOrigins origins allowed to make cross-origin requests; {@code *} allows all, and so
+ *     does an empty set unless the port refuses pages
  * @param bodyBytesMax maximum size of a request body
  * @param refusesPages whether a request with a foreign origin is refused, unless the user has
  *     allowed that origin. A browser sends simple requests without asking, so leaving out the CORS
@@ -24,9 +25,9 @@ public record HttpRules(
     this(hostWhitelist, corsOrigins, bodyBytesMax, false);
   }
 
-  /** Admits only the pages of these origins. Here, an empty set admits none. */
-  public HttpRules refusingPagesExcept(Set<String> origins) {
-    return new HttpRules(hostWhitelist, origins, bodyBytesMax, true);
+  /** Admits only the pages of the allowed origins. An empty set then admits none. */
+  public HttpRules refusingPages() {
+    return new HttpRules(hostWhitelist, corsOrigins, bodyBytesMax, true);
   }
 
   boolean isOriginAllowed(HttpHeaders headers) {
