@@ -12,6 +12,8 @@ import io.cornerstone.server.RaftConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.StorageConfig;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.URI;
 import java.net.UnknownHostException;
 import java.nio.file.InvalidPathException;
@@ -181,12 +183,35 @@ public final class ServerSettings {
               .formatted(name, String.join(", ", members.keySet())));
     }
     if (!Set.copyOf(own).equals(Set.copyOf(advertised))
+        && !isServedByDefault(own)
         && !addresses(own).equals(addresses(advertised))) {
       throw new BadUsageException(
           "--initial-cluster has %s for member %s, but --initial-advertise-peer-urls is %s; both must be the same"
               .formatted(texts(own), name, texts(advertised)));
     }
     return own;
+  }
+
+  /** As in etcd, a member that listens on all interfaces need not advertise its own address. */
+  private boolean isServedByDefault(List<URI> own) {
+    URI listening = values.get(MemberFlags.LISTEN_PEER_URLS).get(0);
+    return !values.isGiven(ClusterFlags.INITIAL_ADVERTISE_PEER_URLS)
+        && "0.0.0.0".equals(Endpoints.host(listening))
+        && own.stream()
+            .allMatch(
+                url ->
+                    url.getScheme().equals(listening.getScheme())
+                        && Endpoints.port(url) == Endpoints.port(listening)
+                        && isThisMachine(Endpoints.requireHost(url)));
+  }
+
+  private static boolean isThisMachine(String host) {
+    try {
+      InetAddress address = InetAddress.getByName(host);
+      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+    } catch (UnknownHostException | SocketException e) {
+      return false;
+    }
   }
 
   private Duration millis(Flag<Long> flag) {
