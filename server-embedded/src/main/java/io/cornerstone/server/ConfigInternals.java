@@ -8,13 +8,8 @@ import java.util.Optional;
 /** Gives the other packages what the configuration keeps from users. */
 final class ConfigInternals implements ConfigAccess {
   @Override
-  public List<String> secretWarnings(JoinConfig join) {
-    return join.secretWarnings();
-  }
-
-  @Override
-  public Optional<String> secretWarning(TlsConfig tls) {
-    return tls.secretWarning();
+  public boolean hasAcceptedPlaceholder(JoinConfig join) {
+    return join.hasAcceptedPlaceholder();
   }
 
   @Override

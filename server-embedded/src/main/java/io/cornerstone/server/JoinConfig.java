@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * How the instances of a self-forming cluster find each other; the same for all of them, except for
@@ -108,12 +107,8 @@ public final class JoinConfig {
     return values.acceptedSecret.filter(secret -> !Placeholders.isPlaceholder(secret));
   }
 
-  List<String> secretWarnings() {
-    return Stream.of(
-            values.secret.flatMap(secret -> Placeholders.warning("shared", secret)),
-            values.acceptedSecret.flatMap(secret -> Placeholders.warning("accepted", secret)))
-        .flatMap(Optional::stream)
-        .toList();
+  boolean hasAcceptedPlaceholder() {
+    return values.acceptedSecret.filter(Placeholders::isPlaceholder).isPresent();
   }
 
   /** Returns the folder for periodic snapshot files; empty means none. Default empty. */
@@ -187,7 +182,7 @@ public final class JoinConfig {
    *
    * @param secret at least 16 characters; white space around it is ignored
    * @throws IllegalArgumentException if the secret is too short, or is the placeholder of a
-   *     variable that is not set, such as <code>${NAME}</code> or {@code $(NAME)}
+   *     variable: {@code $NAME}, or a text with <code>${NAME}</code> or {@code $(NAME)}
    */
   public JoinConfig withSecret(String secret) {
     var unused = SecretCertificates.checked(Placeholders.refuse(Check.notNull("secret", secret)));

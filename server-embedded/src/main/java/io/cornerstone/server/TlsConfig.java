@@ -55,7 +55,6 @@ public final class TlsConfig {
     List<String> cipherSuites = List.of();
 
     // These only decide the messages at the start.
-    Optional<String> secretWarning = Optional.empty();
     boolean hasEmptyCaList;
     List<String> settingNames = List.of(); // ConfigInternals knows their order.
 
@@ -186,15 +185,12 @@ public final class TlsConfig {
    *
    * @param secret at least 16 characters; white space around it is ignored
    * @throws IllegalArgumentException if the secret is too short, or is the placeholder of a
-   *     variable that is not set, such as <code>${NAME}</code> or {@code $(NAME)}
+   *     variable: {@code $NAME}, or a text with <code>${NAME}</code> or {@code $(NAME)}
    */
   public TlsConfig withSharedSecret(String secret) {
     final KeyStore.PrivateKeyEntry entry =
         SecretCertificates.derive(Placeholders.refuse(Check.notNull("secret", secret)));
-    final Draft changed = settings.copy();
-    changed.secretWarning = Placeholders.warning("shared", secret);
-    return new TlsConfig(changed)
-        .withCertificate(entry)
+    return withCertificate(entry)
         .withTrustedCas(SecretCertificates.trusted(entry))
         .withServerName(SecretCertificates.SERVER_NAME)
         .withAddressCheck(false);
@@ -337,10 +333,6 @@ public final class TlsConfig {
     final Draft changed = settings.copy();
     changed.cipherSuites = List.copyOf(Check.notNull("cipherSuites", suites));
     return new TlsConfig(changed);
-  }
-
-  Optional<String> secretWarning() {
-    return settings.secretWarning;
   }
 
   boolean hasEmptyCaList() {

@@ -31,7 +31,12 @@ class PlaceholderSecretIT {
         " ${hidden.HIDDEN-secret}\r\n",
         "${HIDDEN}",
         "${HIDDEN_ONE:${HIDDEN_TWO}}",
-        "$(cat\nHIDDEN/secret.txt)"
+        "$(cat\nHIDDEN/secret.txt)",
+        "$HIDDEN_SECRET_NAME_2\n",
+        "prod-${HIDDEN_NAME}",
+        "prod-${HIDDEN_NAME:-}",
+        "$(HIDDEN_NAME)-prod",
+        "prod-$(cat /HIDDEN/secret.txt)"
       })
   void aPlaceholderIsRefusedAsSecretAndCountsAsNoAcceptedOne(String text) {
     assertThatIllegalArgumentException()
@@ -63,31 +68,12 @@ class PlaceholderSecretIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"prod-${HIDDEN_NAME}", "$(HIDDEN_NAME)-prod", "$HIDDEN_SECRET_NAME_2\n"})
-  void aSecretThatMayHaveAPlaceholderWorksWithOneWarning(String text) throws Exception {
-    assertThat(
-            List.of(
-                StartWarnings.with("secret", () -> ClusterInstance.start(join.withSecret(text))),
-                StartWarnings.with(
-                    "accepted secret",
-                    () -> ClusterInstance.start(join.withSecret(SECRET).withAcceptedSecret(text))),
-                StartWarnings.with("secret", () -> member(text))))
-        .allSatisfy(
-            lines ->
-                assertThat(lines)
-                    .singleElement()
-                    .asString()
-                    .contains("placeholder")
-                    .doesNotContain("HIDDEN", "prod"));
-    assertThat(join.withAcceptedSecret(text).acceptedSecret()).contains(text);
-  }
-
-  @ParameterizedTest
   @ValueSource(
       strings = {
         SECRET,
         "$2a$10$abcdefghijklmnop",
         "${unclosed-and-random)",
+        "r4nd$(m#Q!x)7&of-a-generator",
         "$lower_case_letters"
       })
   void otherSecretsGetNoWarning(String text) throws Exception {

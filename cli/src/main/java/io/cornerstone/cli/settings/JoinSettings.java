@@ -35,7 +35,9 @@ public final class JoinSettings {
     try {
       final JoinConfig plain = withoutSecretFile(values);
       final JoinConfig join =
-          read(values, JoinFlags.SECRET_FILE).map(plain::withSecret).orElse(plain);
+          read(values, JoinFlags.SECRET_FILE)
+              .map(secret -> withSecret(plain, secret, values.source(JoinFlags.SECRET_FILE)))
+              .orElse(plain);
       return read(values, JoinFlags.ACCEPTED_SECRET_FILE)
           .map(join::withAcceptedSecret)
           .orElse(join);
@@ -72,7 +74,17 @@ public final class JoinSettings {
               FileNames.path(values.get(JoinFlags.SNAPSHOT_DIR)),
               values.get(JoinFlags.SNAPSHOT_INTERVAL));
     }
-    return isSet(values, JoinFlags.SECRET) ? join.withSecret(values.get(JoinFlags.SECRET)) : join;
+    return isSet(values, JoinFlags.SECRET)
+        ? withSecret(join, values.get(JoinFlags.SECRET), values.source(JoinFlags.SECRET))
+        : join;
+  }
+
+  private static JoinConfig withSecret(JoinConfig join, String secret, String source) {
+    try {
+      return join.withSecret(secret);
+    } catch (IllegalArgumentException e) {
+      throw new BadUsageException(source + ": " + OneLine.of(e));
+    }
   }
 
   /** Checks the rules that involve several flags. */

@@ -8,11 +8,14 @@ import io.cornerstone.cli.flags.CommandLine;
 import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -70,6 +73,20 @@ class JoinSettingsTest {
             Map.of("ETCD_JOIN_SECRET", SECRET));
 
     assertThat(ServerSettings.toConfig(values).clientTls().selfSignedValidity()).isEmpty();
+  }
+
+  @Test
+  void theRefusalOfAPlaceholderNamesItsSource(@TempDir Path directory) throws IOException {
+    String text = "$CORNERSTONE_JOIN_SECRET";
+    Path file = Files.writeString(directory.resolve("secret"), text);
+
+    assertThatThrownBy(() -> JoinSettings.of(read("--join a:1", Map.of("ETCD_JOIN_SECRET", text))))
+        .isInstanceOf(BadUsageException.class)
+        .hasMessageContainingAll("ETCD_JOIN_SECRET", "placeholder");
+    assertThatThrownBy(
+            () -> JoinSettings.of(read("--join a:1 --join-secret-file " + file, Map.of())))
+        .isInstanceOf(BadUsageException.class)
+        .hasMessageContainingAll("--join-secret-file", "placeholder");
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.cornerstone.server.boot;
 
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.TlsConfig;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -10,9 +9,7 @@ import java.util.Optional;
  * ServerAccess#config} returns the implementation.
  */
 public interface ConfigAccess {
-  List<String> secretWarnings(JoinConfig join);
-
-  Optional<String> secretWarning(TlsConfig tls);
+  boolean hasAcceptedPlaceholder(JoinConfig join);
 
   /** Returns whether the last CAs that were set are an empty list. */
   boolean hasEmptyCaList(TlsConfig tls);

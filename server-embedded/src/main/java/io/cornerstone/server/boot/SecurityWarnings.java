@@ -14,7 +14,7 @@ public final class SecurityWarnings {
   private static final ServerLog log = ServerLog.of(SecurityWarnings.class);
 
   private final ConfigAccess access = ServerAccess.config();
-  private final Set<String> lines = new LinkedHashSet<>(); // Both ports can have one secret.
+  private final Set<String> lines = new LinkedHashSet<>();
 
   private SecurityWarnings() {}
 
@@ -32,7 +32,11 @@ public final class SecurityWarnings {
    */
   static SecurityWarnings ofInstance(JoinConfig join, ServerConfig given, ServerConfig planned) {
     final SecurityWarnings warnings = ofMember(planned);
-    warnings.lines.addAll(warnings.access.secretWarnings(join));
+    if (warnings.access.hasAcceptedPlaceholder(join)) {
+      warnings.lines.add(
+          "the accepted secret has the placeholder of a variable that is not set or not expanded,"
+              + " so it counts as none; set the variable, or remove the setting");
+    }
     if (join.secret().isPresent()) {
       warnings.addReplacedCa(CallerRules.ofClients(given));
       warnings.addReplacedCa(CallerRules.ofPeers(given));
@@ -53,7 +57,6 @@ public final class SecurityWarnings {
 
   private void addPort(String name, CallerRules rules) {
     final TlsConfig tls = rules.tls();
-    access.secretWarning(tls).ifPresent(lines::add);
     if (access.hasEmptyCaList(tls)) {
       lines.add(
           CallerRules.noEffect(
