@@ -115,7 +115,8 @@ fun start(properties: List<String>, vararg beans: Class<*>): ConfigurableApplica
 
 /** Runs in a class loader that lacks a jar. */
 class StartWithListener : Runnable {
-  override fun run() = start(listOf("cornerstone.embedded.enabled=true"), Listener::class.java).close()
+  override fun run() =
+    start(listOf("cornerstone.embedded.enabled=true", "cornerstone.embedded.voters=1"), Listener::class.java).close()
 }
 
 /** Applications that need a context of their own. */

@@ -14,4 +14,6 @@ cornerstone:
 management.endpoints.web.exposure.include: health,metrics,cornerstone
 ---
 spring.config.activate.on-profile: dev
-cornerstone.embedded.enabled: true
+cornerstone.embedded:
+  enabled: true
+  voters: 1

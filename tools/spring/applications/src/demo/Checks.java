@@ -31,6 +31,7 @@ final class Checks {
             .properties(
                 "spring.application.name=demo",
                 "cornerstone.embedded.enabled=true",
+                "cornerstone.embedded.voters=1",
                 "cornerstone.session-ttl=60s",
                 "server.address=127.0.0.1",
                 "server.port=0",

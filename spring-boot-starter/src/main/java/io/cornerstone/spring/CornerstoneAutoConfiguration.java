@@ -10,6 +10,7 @@ import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.spring.internal.ClusterProbe;
 import io.cornerstone.spring.internal.ClusterWarnings;
 import io.cornerstone.spring.internal.CornerstoneProperties;
+import io.cornerstone.spring.internal.EmbeddedCheck;
 import io.cornerstone.spring.internal.EmbeddedMembers;
 import io.cornerstone.spring.internal.Instrumentation;
 import io.cornerstone.spring.internal.NoServerHint;
@@ -56,6 +57,7 @@ public final class CornerstoneAutoConfiguration {
   EmbeddedMembers.Share cornerstoneEmbeddedMember(
       CornerstoneProperties properties, Environment environment) {
     PropertyNames.check(environment); // Before the member writes a cluster to its directory.
+    EmbeddedCheck.run(environment);
     return EmbeddedMembers.share(properties.embedded());
   }
 

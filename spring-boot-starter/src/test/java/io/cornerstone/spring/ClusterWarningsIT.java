@@ -36,7 +36,8 @@ class ClusterWarningsIT {
   private final ApplicationContextRunner configured =
       runner.withPropertyValues("cornerstone.endpoints=" + ours);
   private final ApplicationContextRunner embedded =
-      runner.withPropertyValues("cornerstone.embedded.enabled=true");
+      runner.withPropertyValues(
+          "cornerstone.embedded.enabled=true", "cornerstone.embedded.voters=1");
 
   private static Supplier<Client> clientOf(String endpoint) {
     return () -> Client.connect(ClientConfig.DEFAULT.withEndpoints(List.of(endpoint)));

@@ -63,6 +63,12 @@ final class Contexts {
     return bare().withPropertyValues("cornerstone.endpoints=127.0.0.1:" + Ports.free());
   }
 
+  /** The only instance of an application, with a member of its own. */
+  static ApplicationContextRunner embedded() {
+    return bare()
+        .withPropertyValues("cornerstone.embedded.enabled=true", "cornerstone.embedded.voters=1");
+  }
+
   /** What Boot prints for the failed start of a context. */
   static String analysisOf(AssertableApplicationContext context) {
     assertThat(context).hasFailed();

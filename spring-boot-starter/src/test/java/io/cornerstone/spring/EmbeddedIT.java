@@ -28,8 +28,7 @@ import org.springframework.mock.env.MockEnvironment;
 
 class EmbeddedIT {
   private final ApplicationContextRunner runner =
-      Contexts.withoutCluster()
-          .withPropertyValues("cornerstone.embedded.enabled=true", "cornerstone.await-cluster=30s");
+      Contexts.embedded().withPropertyValues("cornerstone.await-cluster=30s");
 
   @Test
   void keepsItsDataAndStopsWithTheContext(@TempDir Path data) {
@@ -84,7 +83,8 @@ class EmbeddedIT {
   @Test
   void servesAnImportAndThenTheContext() {
     MockEnvironment early = new MockEnvironment();
-    TestPropertyValues.of("cornerstone.embedded.enabled=true").applyTo(early);
+    TestPropertyValues.of("cornerstone.embedded.enabled=true", "cornerstone.embedded.voters=1")
+        .applyTo(early);
     ClientConfig config;
     try (Client client = Clients.connect(Binder.get(early))) {
       config = client.config();
@@ -112,6 +112,7 @@ class EmbeddedIT {
   @CsvSource({
     "jion=127.0.0.1:1, embedded.jion is unknown",
     "secret=0123456789abcdef, needs cornerstone.embedded.join",
+    "voters=3, cornerstone.embedded.voters=1",
     "join-only=true, needs cornerstone.embedded.join",
     "snapshot-dir=snapshots, needs cornerstone.embedded.join"
   })

@@ -52,7 +52,7 @@ class GuideVariablesIT {
     assertThat(variables).containsEntry("CORNERSTONE_EMBEDDED_JOIN", address);
     String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
 
-    Contexts.withoutCluster()
+    Contexts.bare()
         .withInitializer(
             context ->
                 context

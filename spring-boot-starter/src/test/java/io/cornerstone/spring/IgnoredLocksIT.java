@@ -69,7 +69,8 @@ class IgnoredLocksIT {
   static class Application {}
 
   @ContextConfiguration(classes = Application.class)
-  @TestPropertySource(properties = "cornerstone.embedded.enabled=true")
+  @TestPropertySource(
+      properties = {"cornerstone.embedded.enabled=true", "cornerstone.embedded.voters=1"})
   static class Whole extends Slice {}
 
   private static TestContext start(Class<?> test) {

@@ -45,9 +45,8 @@ class IgnoredPropertiesIT {
   @Test
   void warnsOfEachNameBelowASetting(CapturedOutput log) {
     start(
-        Contexts.withoutCluster(),
-        "embedded.enabled=true",
-        "embedded.secret.file=hush",
+        Contexts.embedded(),
+        "embedded.data-dir.path=hush",
         "ssl.bundle.pem.etcd.truststore.certificate=hush",
         "password.file=hush${cornerstone.password.file}", // A circular placeholder.
         "token[0]=hush",
@@ -57,7 +56,7 @@ class IgnoredPropertiesIT {
 
     assertThat(ignored(log))
         .containsExactlyInAnyOrder(
-            "embedded.secret.file < embedded.secret",
+            "embedded.data-dir.path < embedded.data-dir",
             "ssl.bundle.pem.etcd.truststore.certificate < ssl.bundle",
             "password.file < password",
             "token[0] < token",
@@ -96,14 +95,12 @@ class IgnoredPropertiesIT {
 
   @Test
   void warnsOfAnAcceptedSecretOnlyWithoutJoin(CapturedOutput log) {
-    ApplicationContextRunner member =
-        Contexts.withoutCluster().withPropertyValues("cornerstone.embedded.enabled=true");
+    ApplicationContextRunner member = Contexts.embedded();
     start(member, "embedded.accepted-secret=");
     start(
         member,
         NEXT_SECRET,
         "embedded.secret=hush-9876543210-9876543210",
-        "embedded.voters=1",
         "embedded.join=127.0.0.1:" + Ports.free());
     assertThat(log.getAll()).doesNotContain(WITHOUT_JOIN);
 

@@ -86,6 +86,7 @@ class LoginInUrlIT {
                       .run(
                           "--cornerstone." + property + "=" + form.formatted(PASSWORD, address),
                           "--cornerstone.embedded.enabled=" + property.startsWith("embedded"),
+                          "--cornerstone.embedded.voters=1",
                           "--cornerstone.call-timeout=50ms",
                           "--" + needsCluster)
                       .close());

@@ -24,11 +24,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 @ExtendWith(OutputCaptureExtension.class)
 class MetersIT {
   private final ApplicationContextRunner runner =
-      Contexts.withoutCluster()
-          .withPropertyValues(
-              "cornerstone.embedded.enabled=true",
-              "cornerstone.await-cluster=30s",
-              "cornerstone.session-ttl=60s");
+      Contexts.embedded()
+          .withPropertyValues("cornerstone.await-cluster=30s", "cornerstone.session-ttl=60s");
 
   @Test
   void appliesTheFiltersOfACompositeRegistry(CapturedOutput log) {

@@ -114,9 +114,11 @@ class OptionalLibrariesIT {
             library.jars + (library == Library.SERVER ? "|jose4j" : ""),
             "--spring.main.banner-mode=off",
             "--spring.backgroundpreinitializer.ignore=" + (library != Library.NONE),
-            "--cornerstone.endpoints=" + keys.endpoints().get(0),
             "--cornerstone.key-prefix=" + keys.prefix(),
-            "--cornerstone.embedded.enabled=" + (library == Library.SERVER));
+            "--cornerstone.embedded.voters=1",
+            library == Library.SERVER
+                ? "--cornerstone.embedded.enabled=true"
+                : "--cornerstone.endpoints=" + keys.endpoints().get(0));
     assertThat(beans).contains(library.bean);
     for (Library other : Library.values()) {
       if (other != library && !other.bean.equals(Library.NONE.bean)) {

@@ -46,14 +46,12 @@ class SelfFormingIT {
   @ValueSource(booleans = {true, false})
   void isBrokenOnceItsMemberHasStoppedForGood(boolean joins, @TempDir Path temporary) {
     ApplicationContextRunner alone =
-        Contexts.withoutCluster()
+        Contexts.embedded()
             .withConfiguration(
                 AutoConfigurations.of(ApplicationAvailabilityAutoConfiguration.class))
-            .withSystemProperties("java.io.tmpdir=" + temporary)
-            .withPropertyValues("cornerstone.embedded.enabled=true");
+            .withSystemProperties("java.io.tmpdir=" + temporary);
     ApplicationContextRunner joining =
-        alone.withPropertyValues(
-            "cornerstone.embedded.join=127.0.0.1:" + Ports.free(), "cornerstone.embedded.voters=1");
+        alone.withPropertyValues("cornerstone.embedded.join=127.0.0.1:" + Ports.free());
     (joins ? joining : alone)
         .run(
             context -> {
@@ -79,7 +77,7 @@ class SelfFormingIT {
   @Test
   void isReadyOnceItsInstancesHaveFormedOneCluster() {
     ApplicationContextRunner runner =
-        Contexts.withoutCluster()
+        Contexts.bare()
             .withConfiguration(
                 AutoConfigurations.of(ApplicationAvailabilityAutoConfiguration.class))
             .withPropertyValues(
@@ -132,11 +130,12 @@ class SelfFormingIT {
     "restore-snapshot=true, embedded.restore-snapshot",
     "secret=hush, embedded.secret",
     "secret=${hush.variable.that.is.unset}, embedded.secret",
+    "secret=$CORNERSTONE_JOIN_SECRET, embedded.secret",
     "peer-url=a b, embedded.peer-url",
     "history-kept=0, embedded.history-kept"
   })
   void explainsAWrongSetting(String setting, String name) {
-    Contexts.withoutCluster()
+    Contexts.bare()
         .withPropertyValues(
             "cornerstone.embedded.enabled=true",
             "cornerstone.embedded.join=127.0.0.1:" + Ports.free(),

@@ -265,6 +265,7 @@ class StartWarningsIT {
     String others = "127.0.0.1:%d,127.0.0.1:%d".formatted(Ports.free(), Ports.free());
     runner
         .withPropertyValues(
+            "cornerstone.endpoints=",
             "cornerstone.embedded.enabled=true",
             "cornerstone.embedded.join=" + others + ",127.0.0.1:" + Ports.free(),
             "cornerstone.await-cluster=200ms")

@@ -15,7 +15,9 @@ public class Members {
         var coordinator = Coordinator.connect(server.clientUrls().get(0).toString())) {
       printUnderLock(coordinator, "locked on an embedded member");
     }
-    try (var context = SpringApplication.run(Members.class, "--cornerstone.embedded.enabled=true")) {
+    try (var context =
+        SpringApplication.run(
+            Members.class, "--cornerstone.embedded.enabled=true", "--cornerstone.embedded.voters=1")) {
       printUnderLock(context.getBean(Coordinator.class), "locked through the starter");
     }
   }

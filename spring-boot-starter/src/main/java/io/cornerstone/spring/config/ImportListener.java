@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.spring.internal.ClusterProbe;
 import io.cornerstone.spring.internal.CornerstoneProperties;
+import io.cornerstone.spring.internal.EmbeddedCheck;
 import io.cornerstone.spring.internal.NoServerHint;
 import io.cornerstone.spring.internal.PropertyNames;
 import java.time.Duration;
@@ -42,10 +43,14 @@ final class ImportListener implements ApplicationListener<ApplicationPreparedEve
         || !flag(binder, "cornerstone.config.enabled", true)) {
       return;
     }
+    boolean isEmbedded = flag(binder, "cornerstone.embedded.enabled", false);
     // Otherwise a bean may name the cluster, and the auto-configuration loads the imports.
-    if (flag(binder, "cornerstone.embedded.enabled", false)
+    if (isEmbedded
         || binder.bind("cornerstone.endpoints", Bindable.listOf(String.class)).isBound()) {
       PropertyNames.check(environment); // Before an embedded member writes to its directory.
+      if (isEmbedded) {
+        EmbeddedCheck.run(environment);
+      }
       Imports imports = new Imports(environment, Decryption.of(event.getApplicationContext()));
       try (Client client = Clients.connect(binder)) {
         Duration patience = CornerstoneProperties.bind(binder).awaitCluster();

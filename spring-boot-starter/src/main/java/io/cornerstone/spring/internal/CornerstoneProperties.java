@@ -93,13 +93,14 @@ public record CornerstoneProperties(
   /**
    * A member inside the application.
    *
-   * @param enabled Whether the application runs a member and uses it instead of the endpoints.
+   * @param enabled Whether the application runs a member and uses it instead of the endpoints. It
+   *     must come from a source of higher rank than the endpoints, such as a profile.
    * @param dataDir Directory of the member's data. By default the data is temporary.
    * @param clientUrl URL to listen on for other clients. By default a free port.
    * @param historyKept Age above which old revisions are compacted.
    * @param join Peer addresses of the application's instances, which then form one cluster: a list
    *     of host:port, one DNS name with a port, or srv://name. Without them, the member is a
-   *     cluster of its own.
+   *     cluster of its own, and voters must be 1.
    * @param voters Number of voters in the cluster of the instances.
    * @param joinOnly Whether this instance only joins a cluster, and never forms one.
    * @param secret Secret of at least 16 characters that admits an instance, and encrypts all

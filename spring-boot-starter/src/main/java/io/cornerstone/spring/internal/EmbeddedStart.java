@@ -61,6 +61,11 @@ final class EmbeddedStart {
     if (settings.restoreSnapshot()) {
       throw needsJoin("restore-snapshot");
     }
+    if (settings.voters() != 1) {
+      throw new SetupException(
+          "The property cornerstone.embedded.join is not set, so each instance would have a cluster of its own, and all would get the same lock.",
+          "Set cornerstone.embedded.join (the variable CORNERSTONE_EMBEDDED_JOIN) to the addresses of the instances. If only one instance ever runs, set cornerstone.embedded.voters=1.");
+    }
     if (!Objects.toString(settings.acceptedSecret(), "").isBlank()) {
       LOG.warn(
           "cornerstone.embedded.accepted-secret has no effect without cornerstone.embedded.join: the member is alone, and its connections are not encrypted; set join and secret, or remove accepted-secret");

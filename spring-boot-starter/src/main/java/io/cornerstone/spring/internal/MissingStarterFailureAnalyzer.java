@@ -52,7 +52,7 @@ final class MissingStarterFailureAnalyzer
           need + ", which does not exist with cornerstone.enabled=false.",
           IN_A_TEST
               + " To run one instance without a server, replace cornerstone.enabled=false with"
-              + " cornerstone.embedded.enabled=true, and add cornerstone-server-embedded.",
+              + " cornerstone.embedded.enabled=true and cornerstone.embedded.voters=1, and add cornerstone-server-embedded.",
           cause);
     }
     return new FailureAnalysis(

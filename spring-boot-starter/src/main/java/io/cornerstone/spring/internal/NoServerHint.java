@@ -21,7 +21,7 @@ import org.springframework.core.env.Environment;
 public final class NoServerHint implements Instrumentation {
   private static final Logger LOG = LoggerFactory.getLogger(NoServerHint.class);
   private static final String TEXT =
-      "To develop with one instance and no server, add the dependency cornerstone-server-embedded and set cornerstone.embedded.enabled=true.";
+      "To develop with one instance and no server, add the dependency cornerstone-server-embedded and set cornerstone.embedded.enabled=true and cornerstone.embedded.voters=1 in a profile.";
 
   private final boolean isEmbedded;
   private final CompletableFuture<Void> answered = new ParkingFuture<>();

@@ -120,9 +120,9 @@ public final class PropertyNames {
 
   /**
    * Warns of names below a setting that is no list, map or group, such as {@code
-   * cornerstone.embedded.secret.file}. Boot ignores them, so a protection can be off. Leaves out
-   * names that the application has bound, and those of an embedded member or a client that the
-   * starter does not create.
+   * cornerstone.password.file}. Boot ignores them, so a protection can be off. Leaves out names
+   * that the application has bound, and those of an embedded member or a client that the starter
+   * does not create.
    */
   public static void warnOfNamesBelowSettings(ApplicationContext context) {
     BoundConfigurationProperties bound = BoundConfigurationProperties.get(context);

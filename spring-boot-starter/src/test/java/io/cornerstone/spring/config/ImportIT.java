@@ -300,7 +300,11 @@ class ImportIT {
   @Test
   void followsTheEmbeddedMember() {
     ConfigurableApplicationContext context =
-        start("optional:cornerstone:config/shop/", "cornerstone.embedded.enabled=true");
+        start(
+            "optional:cornerstone:config/shop/",
+            "cornerstone.endpoints=",
+            "cornerstone.embedded.enabled=true",
+            "cornerstone.embedded.voters=1");
 
     context.getBean(Client.class).kv().put("config/shop/shop/limit", "7").join();
 
@@ -424,6 +428,19 @@ class ImportIT {
         errors.rejectValue("limit", "negative");
       }
     }
+  }
+
+  @Test
+  void startsNoMemberBesideEndpoints(@TempDir Path data) {
+    assertThatThrownBy(
+            () ->
+                start(
+                    "optional:cornerstone:a/",
+                    "cornerstone.embedded.enabled=true",
+                    "cornerstone.embedded.voters=1",
+                    "cornerstone.embedded.data-dir=" + data))
+        .hasMessageContaining("cornerstone.endpoints");
+    assertThat(data).isEmptyDirectory();
   }
 
   @Test

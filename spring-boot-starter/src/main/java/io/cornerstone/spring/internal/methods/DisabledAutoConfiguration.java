@@ -44,7 +44,7 @@ final class DisabledAutoConfiguration {
               new Class<?>[] {Client.class},
               (proxy, method, arguments) -> {
                 throw new IllegalStateException(
-                    "with cornerstone.enabled=false there is no cluster to write to; use @AutoConfigureTestCluster in a test, or else cornerstone.embedded.enabled=true");
+                    "with cornerstone.enabled=false there is no cluster to write to; use @AutoConfigureTestCluster in a test, or else cornerstone.embedded.enabled=true with cornerstone.embedded.voters=1");
               });
 
   /** Gives annotated methods a current hold. */
