@@ -13,7 +13,8 @@ import java.util.concurrent.CompletableFuture;
  * start in any order.
  *
  * <pre>{@code
- * JoinConfig join = JoinConfig.of("my-app-peers:2380").withSecret(secret);
+ * JoinConfig join =
+ *     JoinConfig.of("shop-peers:2380").withClusterName("shop-production").withSecret(secret);
  * try (ClusterInstance instance = ClusterInstance.start(join).closeOnShutdown();
  *     Client client = instance.newClient()) {
  *   instance.ready().join();

@@ -162,7 +162,8 @@ public final class JoinConfig {
    * the name.
    *
    * <p>If two clusters with the same name and secret find each other, one of them stops. Behind a
-   * DNS name, two clusters without a name both go on, since they may be two applications.
+   * DNS name, an instance does not start without a cluster name. To change the name, stop all
+   * instances, and keep their data directories.
    *
    * @param name up to 63 ASCII letters, digits, dots, dashes and underscores; different for each
    *     application and environment

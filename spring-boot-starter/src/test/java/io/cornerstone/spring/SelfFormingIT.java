@@ -12,6 +12,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,5 +146,21 @@ class SelfFormingIT {
                 assertThat(Contexts.analysisOf(context))
                     .contains(name + " is invalid")
                     .doesNotContain("hush"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"join=peers.invalid:1 data-dir=DIR, cluster-name"})
+  void namesAMissingSettingAsAProperty(String settings, String missing, @TempDir Path directory) {
+    Contexts.embedded()
+        .withPropertyValues("cornerstone.embedded.secret=only-for-this-test")
+        .withPropertyValues(
+            Stream.of(settings.split(" "))
+                .map(one -> "cornerstone.embedded." + one.replace("DIR", directory.toString()))
+                .toArray(String[]::new))
+        .run(
+            context ->
+                assertThat(Contexts.analysisOf(context))
+                    .contains("cornerstone.embedded." + missing)
+                    .doesNotContain("JoinConfig", "StorageConfig"));
   }
 }

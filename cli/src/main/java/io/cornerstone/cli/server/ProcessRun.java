@@ -106,8 +106,10 @@ final class ProcessRun {
       instance = started;
       started.ready().thenRun(() -> announce(join));
       started.stopped().join();
-    } catch (BadUsageException | ServerStartException e) {
+    } catch (BadUsageException e) {
       return fail(OneLine.of(e));
+    } catch (ServerStartException e) {
+      return fail(JoinSettings.describe(e, values));
     } catch (CompletionException e) {
       return fail("the instance cannot go on: " + OneLine.of(causeOf(e)));
     }

@@ -31,7 +31,7 @@ final class JoinFlags {
           "cluster-name",
           FlagType.TEXT,
           "",
-          "Name of the cluster; instances with different names never mix.");
+          "Name of the cluster; instances with different names never mix. Required if --join is a DNS name.");
   static final Flag<String> HOST =
       GROUP.works(
           "instance-host",

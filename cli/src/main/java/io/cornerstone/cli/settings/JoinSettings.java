@@ -5,9 +5,11 @@ import io.cornerstone.cli.flags.Flag;
 import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.cli.flags.OneLine;
 import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.input.MissingSettingException;
 import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;
+import io.cornerstone.server.ServerStartException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -44,6 +46,24 @@ public final class JoinSettings {
     } catch (IllegalArgumentException e) {
       throw new BadUsageException(OneLine.of(e));
     }
+  }
+
+  /** Describes a failed start. A missing setting is named in the form in which join was given. */
+  public static String describe(ServerStartException failure, FlagValues values) {
+    return failure.getCause() instanceof MissingSettingException missing
+        ? missing.message(name -> formOf(name, values))
+        : OneLine.of(failure);
+  }
+
+  private static String formOf(String name, FlagValues values) {
+    if (values.isFromFile()) {
+      return "the key '" + name + "'";
+    }
+    return values.source(JoinFlags.JOIN).startsWith("flag ") ? "--" + name : variableOf(name);
+  }
+
+  private static String variableOf(String name) {
+    return "ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 
   private static Optional<String> read(FlagValues values, Flag<String> flag) {
@@ -117,8 +137,8 @@ public final class JoinSettings {
   private static void checkSecret(FlagValues values, Flag<String> text, Flag<String> file) {
     if (isSet(values, text) && values.source(text).startsWith("flag ")) {
       throw new BadUsageException(
-          "other users can read a command line: use --%s or ETCD_%s"
-              .formatted(file.name(), text.name().toUpperCase(Locale.ROOT).replace('-', '_')));
+          "other users can read a command line: use --%s or %s"
+              .formatted(file.name(), variableOf(text.name())));
     }
     if (isSet(values, text) && isSet(values, file)) {
       throw new BadUsageException("set only one of %s and %s".formatted(text.name(), file.name()));

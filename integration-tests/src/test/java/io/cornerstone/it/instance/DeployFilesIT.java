@@ -172,6 +172,8 @@ class DeployFilesIT {
         Map.of(
             "ETCD_JOIN",
             "peers:" + peer,
+            "ETCD_CLUSTER_NAME",
+            "test",
             "ETCD_JOIN_SECRET",
             Pods.SECRET,
             "ETCD_BOOTSTRAP_EXPECT",

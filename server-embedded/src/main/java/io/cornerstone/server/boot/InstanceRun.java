@@ -126,15 +126,10 @@ public final class InstanceRun {
       throw new ServerStartException(problem.get());
     }
     try {
-      final InstanceRun run = new InstanceRun(join, new InstancePlan(join, config, resolver), disk);
+      final InstancePlan plan = new InstancePlan(join, config, resolver);
+      RequiredSettings.check(join, plan.lookup());
+      final InstanceRun run = new InstanceRun(join, plan, disk);
       SecurityWarnings.ofInstance(join, config, run.setup.config()).log();
-      if (run.setup.plan().lookup().isFromDns() && join.clusterName().isEmpty()) {
-        log.warn(
-            "the cluster behind {} has no name, so a second cluster that forms in a network split"
-                + " would go on beside it; set JoinConfig.withClusterName, --cluster-name or"
-                + " cornerstone.embedded.cluster-name, which a rolling deployment can add",
-            join.addresses().get(0));
-      }
       return run;
     } catch (IOException e) {
       throw new ServerStartException(

@@ -5,21 +5,26 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.internal.input.SrvRecord;
 import io.cornerstone.server.JoinConfig;
+import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.StorageConfig;
-import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.instance.SeedLookup;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an instance tells its operator at the start. */
 class StartAdviceIT extends RunningInstances {
+  private static final String SECRET = "0123456789abcdef";
   private static final SeedLookup.Resolver LOOPBACK =
       new SeedLookup.Resolver() {
         @Override
@@ -51,23 +56,38 @@ class StartAdviceIT extends RunningInstances {
     assertThat(count(add(join(1), config, new HookedDisk()), "before")).isOne();
   }
 
-  @Test
-  void onlyADnsNameWithoutAClusterNameWarns() {
-    final JoinConfig byName = JoinConfig.of("peers:" + ports.get(0)).withSecret("0123456789abcdef");
+  @ParameterizedTest
+  @ValueSource(strings = {"peers:PORT", "srv://peers"})
+  void aDnsNameNeedsAClusterName(String address, @TempDir Path directory) {
+    final JoinConfig join =
+        JoinConfig.of(address.replace("PORT", ports.get(0).toString())).withSecret(SECRET);
+    final ListenerConfig listeners =
+        ListenerConfig.DEFAULT.withPeerUrls(
+            List.of(URI.create("https://127.0.0.1:" + ports.get(0))));
 
-    assertThat(adviceOnNames(byName)).singleElement().asString().startsWith("WARN");
-    assertThat(adviceOnNames(byName.withClusterName("shop"))).isEmpty();
-    assertThat(adviceOnNames(join(3))).isEmpty();
+    assertRefused(
+        join,
+        ServerConfig.singleMember(directory).withListeners(listeners),
+        "JoinConfig.withClusterName");
+    assertThat(directory).isEmptyDirectory();
   }
 
-  private static List<String> adviceOnNames(JoinConfig join) {
-    final List<String> lines = new CopyOnWriteArrayList<>();
-    final ServerLog.Sink before = ServerLog.copyTo((level, line, cause) -> lines.add(level + line));
-    try {
-      InstanceRun.start(join, ServerConfig.DEFAULT, LOOPBACK).kill();
-    } finally {
-      ServerLog.copyTo(before);
-    }
-    return lines.stream().filter(line -> line.contains("--cluster-name")).toList();
+  @Test
+  void aClusterKeepsItsDataUnderAnotherName(@TempDir Path directory) {
+    final IntFunction<ServerConfig> kept =
+        number -> ServerConfig.singleMember(directory.resolve("d" + number % 2)).withRaft(FAST);
+    start(2, join(2).withClusterName("shop"), kept);
+    put(all.get(0), "before");
+    all.forEach(one -> one.run().kill());
+
+    start(2, join(2).withClusterName("store"), kept);
+
+    assertThat(count(all.get(2), "before")).isOne();
+  }
+
+  private static void assertRefused(JoinConfig join, ServerConfig config, String... settings) {
+    assertThatThrownBy(() -> InstanceRun.start(join, config, LOOPBACK).kill())
+        .isInstanceOf(ServerStartException.class)
+        .hasMessageContainingAll(settings);
   }
 }

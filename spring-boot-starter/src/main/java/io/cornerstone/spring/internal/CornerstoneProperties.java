@@ -110,7 +110,8 @@ public record CornerstoneProperties(
    * @param snapshotDir Directory for periodic snapshot files of the instances' cluster.
    * @param snapshotInterval Time between two snapshot files.
    * @param restoreSnapshot Whether a new cluster starts from the newest snapshot file.
-   * @param clusterName Name of the cluster of the instances. Different names never mix.
+   * @param clusterName Name of the cluster of the instances. Different names never mix. Needed if
+   *     join is a DNS name.
    * @param stayReady Whether the application stays ready while the cluster has no leader.
    * @param host Machine of this instance. The voters spread over machines. By default the instances
    *     on one Linux kernel share a host.

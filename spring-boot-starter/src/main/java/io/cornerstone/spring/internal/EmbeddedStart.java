@@ -1,6 +1,7 @@
 package io.cornerstone.spring.internal;
 
 import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.MissingSettingException;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.MaintenanceConfig;
@@ -30,6 +31,12 @@ final class EmbeddedStart {
           ? SingleMember.start(server(settings))
           : new JoiningMember(join(settings, settings.join()), server(settings));
     } catch (ServerStartException e) {
+      if (e.getCause() instanceof MissingSettingException missing) {
+        throw new SetupException(
+            "The embedded member cannot start: "
+                + missing.message(name -> "cornerstone.embedded." + name),
+            "Set that property on all instances.");
+      }
       throw new SetupException(
           "The embedded member cannot start: " + e.getMessage(),
           "Check the properties cornerstone.embedded.*.",
