@@ -1,3 +1,6 @@
+# Only for an application that uses nothing but locks and leaders: ALL DATA IS LOST when all pods are deleted, without a warning.
+# For queues, timers, jobs, counters, "once" or any other data that must last, use application-statefulset.yaml.
+#
 # An application whose replicas are the cluster, without persistent volumes. The variables are those of
 # examples/src/main/java/io/cornerstone/examples/DeployedApp.java. Set your image below. Then:
 #   kubectl create secret generic shop --from-literal=join-secret="$(openssl rand -hex 16)"

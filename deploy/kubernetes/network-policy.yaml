@@ -1,4 +1,4 @@
-# What the cluster of application.yaml needs in a namespace that denies all traffic by default.
+# What the cluster of application-statefulset.yaml or application.yaml needs in a namespace that denies all traffic by default.
 # Elsewhere, this policy would cut off the application's other traffic. Add rules for that, and for the metrics on port 2381.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

@@ -1,4 +1,5 @@
-# Recovers the cluster of application.yaml after it has lost its majority for good. Does nothing while a majority answers.
+# Recovers the cluster of application-statefulset.yaml or application.yaml after it has lost its majority for good.
+# Does nothing while a majority answers.
 # Set the image of ../Dockerfile and the longest session TTL of your application below. Then:
 #   kubectl create -f recover.yaml
 #   kubectl logs -f -l app=shop-recover

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** The application of {@code deploy/kubernetes/application.yaml}: one of its replicas leads. */
+/** The application of the manifests in {@code deploy/kubernetes}: one of its replicas leads. */
 public final class DeployedApp {
   private DeployedApp() {}
 

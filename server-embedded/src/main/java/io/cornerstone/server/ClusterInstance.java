@@ -15,7 +15,9 @@ import java.util.concurrent.CompletableFuture;
  * <pre>{@code
  * JoinConfig join =
  *     JoinConfig.of("shop-peers:2380").withClusterName("shop-production").withSecret(secret);
- * try (ClusterInstance instance = ClusterInstance.start(join).closeOnShutdown();
+ * ServerConfig server =
+ *     ServerConfig.DEFAULT.withStorage(StorageConfig.DEFAULT.withDataDir(Path.of("data")));
+ * try (ClusterInstance instance = ClusterInstance.start(join, server).closeOnShutdown();
  *     Client client = instance.newClient()) {
  *   instance.ready().join();
  *   client.kv().put("greeting", "hello").join();
@@ -37,8 +39,8 @@ public final class ClusterInstance implements AutoCloseable {
 
   /**
    * Starts an instance with {@link ServerConfig#DEFAULT}, whose data is in a temporary directory.
-   * The data of the cluster then lasts as long as an instance runs and no majority of the voters
-   * crashes.
+   * That is for development and tests, so all addresses must be loopback. The data of the cluster
+   * lasts as long as an instance runs and no majority of the voters crashes.
    *
    * @throws ServerStartException if the instance cannot start; the message is one line
    */
@@ -49,10 +51,11 @@ public final class ClusterInstance implements AutoCloseable {
   /**
    * Starts an instance. Returns once its ports are bound, without waiting for the others.
    *
-   * @param server the settings of its member, without initial members. With the default peer URL,
-   *     the instance listens on the first of the addresses that belongs to this machine and is
-   *     free. With the default client URL, it takes a free port on the same host. Without a setting
-   *     for compaction, it keeps five minutes of history.
+   * @param server the settings of its member, without initial members. It needs a data directory,
+   *     unless all addresses are loopback. With the default peer URL, the instance listens on the
+   *     first of the addresses that belongs to this machine and is free. With the default client
+   *     URL, it takes a free port on the same host. Without a setting for compaction, it keeps five
+   *     minutes of history.
    * @throws ServerStartException if the instance cannot start; the message is one line
    */
   public static ClusterInstance start(JoinConfig join, ServerConfig server) {

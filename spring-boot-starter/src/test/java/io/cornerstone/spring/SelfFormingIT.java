@@ -149,7 +149,10 @@ class SelfFormingIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"join=peers.invalid:1 data-dir=DIR, cluster-name"})
+  @CsvSource({
+    "join=peers.invalid:1 data-dir=DIR, cluster-name",
+    "join=peers.invalid:1 cluster-name=shop, data-dir"
+  })
   void namesAMissingSettingAsAProperty(String settings, String missing, @TempDir Path directory) {
     Contexts.embedded()
         .withPropertyValues("cornerstone.embedded.secret=only-for-this-test")

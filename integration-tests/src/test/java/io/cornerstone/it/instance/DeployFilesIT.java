@@ -226,6 +226,38 @@ class DeployFilesIT {
     assertThat(pods.temporary()).isEmptyDirectory();
   }
 
+  @Test
+  @Tag("long")
+  void theApplicationsStatefulSetKeepsItsKeysThroughAScaleToZero() throws IOException {
+    Workload set = new Workload("kubernetes/application-statefulset.yaml", application());
+    List<Pod> old = set.deploy();
+    assertThat(ctl(old.get(0), "put", "color", "blue")).contains("OK");
+
+    pods.stop(old);
+
+    assertThat(ctl(set.deploy().get(0), "get", "color")).contains("blue");
+  }
+
+  @Test
+  void theApplicationsStatefulSetRunsTheSameContainerOnAClaimedVolume() throws IOException {
+    Workload set = new Workload("kubernetes/application-statefulset.yaml", List.of());
+    Workload deployment = new Workload("kubernetes/application.yaml", List.of());
+
+    assertThat(set.container).isEqualTo(deployment.container);
+    assertThat(at(set.spec, "podManagementPolicy")).isEqualTo("Parallel");
+    assertThat((List<?>) at(set.spec, "volumeClaimTemplates"))
+        .map(claim -> at(claim, "metadata", "name"))
+        .containsExactly("data");
+  }
+
+  private String ctl(Pod pod, String... words) throws IOException {
+    List<String> ctl = program(List.of("ctl", "--command-timeout=60s", "--dial-timeout=60s"), 0);
+    ctl.add("--endpoints=" + pod.address() + ":2380");
+    ctl.add("--secret-file=" + Files.writeString(directory.resolve("secret"), Pods.SECRET));
+    ctl.addAll(List.of(words));
+    return pods.run(ctl, Map.of()).output();
+  }
+
   /** In the middle of a change of the secret, a survivor may present either one. */
   @Test
   void theRecoveryPodHasBothSecretsOfTheApplication() throws IOException {
@@ -256,6 +288,7 @@ class DeployFilesIT {
             "cornerstone:2379 tcp",
             "cornerstone-peers:2379 tcp",
             "cornerstone-peers:2380 tcp",
+            "shop-peers:2380 tcp",
             "shop-peers:2380 tcp");
   }
 

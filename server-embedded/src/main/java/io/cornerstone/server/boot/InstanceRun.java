@@ -127,7 +127,7 @@ public final class InstanceRun {
     }
     try {
       final InstancePlan plan = new InstancePlan(join, config, resolver);
-      RequiredSettings.check(join, plan.lookup());
+      RequiredSettings.check(join, plan);
       final InstanceRun run = new InstanceRun(join, plan, disk);
       SecurityWarnings.ofInstance(join, config, run.setup.config()).log();
       return run;

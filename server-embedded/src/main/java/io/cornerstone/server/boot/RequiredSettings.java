@@ -3,31 +3,55 @@ package io.cornerstone.server.boot;
 import io.cornerstone.internal.input.MissingSettingException;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ServerStartException;
-import io.cornerstone.server.instance.SeedLookup;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /** Demands the settings without which an instance risks two holders of a lock, or its data. */
 final class RequiredSettings {
   private static final Map<String, String> JAVA_CALLS =
-      Map.of("cluster-name", "JoinConfig.withClusterName");
+      Map.of(
+          "cluster-name", "JoinConfig.withClusterName",
+          "data-dir", "StorageConfig.withDataDir");
+
+  private final List<String> problems = new ArrayList<>();
+  private final List<String> settings = new ArrayList<>();
 
   private RequiredSettings() {}
 
   /**
+   * Reports all missing settings at once, so that one deployment can add them.
+   *
    * @throws ServerStartException with a {@link MissingSettingException} as its cause
    */
-  static void check(JoinConfig join, SeedLookup lookup) {
-    if (lookup.isFromDns() && join.clusterName().isEmpty()) {
-      throw refusal(
+  static void check(JoinConfig join, InstancePlan plan) {
+    final RequiredSettings missing = new RequiredSettings();
+    if (plan.lookup().isFromDns() && join.clusterName().isEmpty()) {
+      missing.add(
           "a cluster behind a DNS name needs a cluster name, or a split brain never ends: set %s"
               + " to a name for this application and environment",
           "cluster-name");
     }
+    if (!plan.lookup().isLoopback() && plan.config().storage().dataDir().isEmpty()) {
+      missing.add(
+          "an instance needs a data directory unless all addresses are loopback, or the data is"
+              + " lost when all instances stop: set %s to a directory on a persistent disk",
+          "data-dir");
+    }
+    missing.refuse();
   }
 
-  private static ServerStartException refusal(String template, String... settings) {
-    final MissingSettingException missing = new MissingSettingException(template, settings);
-    return new ServerStartException(
-        missing.message(setting -> JAVA_CALLS.getOrDefault(setting, setting)), missing);
+  private void add(String problem, String... names) {
+    problems.add(problem);
+    settings.addAll(List.of(names));
+  }
+
+  private void refuse() {
+    if (!problems.isEmpty()) {
+      final MissingSettingException cause =
+          new MissingSettingException(String.join("; ", problems), settings.toArray(String[]::new));
+      throw new ServerStartException(
+          cause.message(name -> JAVA_CALLS.getOrDefault(name, name)), cause);
+    }
   }
 }

@@ -59,17 +59,22 @@ class StartAdviceIT extends RunningInstances {
   @ParameterizedTest
   @ValueSource(strings = {"peers:PORT", "srv://peers"})
   void aDnsNameNeedsAClusterName(String address, @TempDir Path directory) {
-    final JoinConfig join =
-        JoinConfig.of(address.replace("PORT", ports.get(0).toString())).withSecret(SECRET);
-    final ListenerConfig listeners =
-        ListenerConfig.DEFAULT.withPeerUrls(
-            List.of(URI.create("https://127.0.0.1:" + ports.get(0))));
-
     assertRefused(
-        join,
-        ServerConfig.singleMember(directory).withListeners(listeners),
+        at(address),
+        listening().withStorage(StorageConfig.DEFAULT.withDataDir(directory)),
         "JoinConfig.withClusterName");
+
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"peers:PORT", "srv://peers"})
+  void onlyLoopbackNeedsNoDataDirectory(String address) {
+    final JoinConfig join = at(address);
+
+    assertRefused(join.withClusterName("shop"), listening(), "StorageConfig.withDataDir");
+    assertRefused(join, listening(), "JoinConfig.withClusterName", "StorageConfig.withDataDir");
+    InstanceRun.start(at("localhost:PORT"), listening(), LOOPBACK).kill();
   }
 
   @Test
@@ -83,6 +88,15 @@ class StartAdviceIT extends RunningInstances {
     start(2, join(2).withClusterName("store"), kept);
 
     assertThat(count(all.get(2), "before")).isOne();
+  }
+
+  private JoinConfig at(String address) {
+    return JoinConfig.of(address.replace("PORT", ports.get(0).toString())).withSecret(SECRET);
+  }
+
+  private ServerConfig listening() {
+    final URI url = URI.create("https://127.0.0.1:" + ports.get(0));
+    return ServerConfig.DEFAULT.withListeners(ListenerConfig.DEFAULT.withPeerUrls(List.of(url)));
   }
 
   private static void assertRefused(JoinConfig join, ServerConfig config, String... settings) {

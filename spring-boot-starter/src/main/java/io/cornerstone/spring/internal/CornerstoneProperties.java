@@ -95,7 +95,8 @@ public record CornerstoneProperties(
    *
    * @param enabled Whether the application runs a member and uses it instead of the endpoints. It
    *     must come from a source of higher rank than the endpoints, such as a profile.
-   * @param dataDir Directory of the member's data. By default the data is temporary.
+   * @param dataDir Directory of the member's data. By default the data is temporary. Needed with
+   *     join, unless all addresses are loopback.
    * @param clientUrl URL to listen on for other clients. By default a free port.
    * @param historyKept Age above which old revisions are compacted.
    * @param join Peer addresses of the application's instances, which then form one cluster: a list

@@ -35,7 +35,7 @@ final class EmbeddedStart {
         throw new SetupException(
             "The embedded member cannot start: "
                 + missing.message(name -> "cornerstone.embedded." + name),
-            "Set that property on all instances.");
+            "Add what is missing to the properties of all instances.");
       }
       throw new SetupException(
           "The embedded member cannot start: " + e.getMessage(),
