@@ -8,6 +8,11 @@ import java.util.Optional;
 /** Gives the other packages what the configuration keeps from users. */
 final class ConfigInternals implements ConfigAccess {
   @Override
+  public boolean isRestoreChosen(JoinConfig join) {
+    return join.isRestoreChosen();
+  }
+
+  @Override
   public boolean hasAcceptedPlaceholder(JoinConfig join) {
     return join.hasAcceptedPlaceholder();
   }

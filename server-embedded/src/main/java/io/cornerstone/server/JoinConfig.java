@@ -34,7 +34,7 @@ public final class JoinConfig {
     Optional<String> acceptedSecret = Optional.empty();
     Optional<Path> snapshotDir = Optional.empty();
     Duration snapshotInterval = Duration.ofHours(1);
-    boolean restoresSnapshot;
+    Optional<Boolean> restoresSnapshot = Optional.empty();
     boolean staysReady;
     Optional<String> host = Optional.empty();
     Optional<String> zone = Optional.empty();
@@ -126,9 +126,17 @@ public final class JoinConfig {
     return values.clusterName;
   }
 
-  /** Returns whether a new cluster starts from the newest snapshot file. Default false. */
+  /**
+   * Returns whether a new cluster starts from the newest snapshot file. By default it does if it
+   * has a name and a folder of snapshots.
+   */
   public boolean restoresSnapshot() {
-    return values.restoresSnapshot;
+    return values.restoresSnapshot.orElse(
+        values.clusterName.isPresent() && values.snapshotDir.isPresent());
+  }
+
+  boolean isRestoreChosen() {
+    return values.restoresSnapshot.isPresent();
   }
 
   /** Returns whether the instance stays ready while the cluster has no leader. Default false. */
@@ -209,7 +217,10 @@ public final class JoinConfig {
 
   /**
    * Lets the leader write a snapshot file at this interval. A cluster keeps its latest five files,
-   * and never deletes those of another.
+   * and never deletes those of another. All instances must share the folder, since a new cluster
+   * starts from the newest file with its name. Without a {@linkplain #withClusterName name}, the
+   * files may be another application's, so the instance only starts with a choice in {@link
+   * #withRestoresSnapshot}.
    */
   public JoinConfig withSnapshots(Path dir, Duration interval) {
     return with(
@@ -223,10 +234,11 @@ public final class JoinConfig {
 
   /**
    * Sets whether empty instances that form a cluster start from the newest file in the folder of
-   * {@link #withSnapshots}, which they must share. Writes after that file are lost.
+   * {@link #withSnapshots}, which they must share. Writes after that file are lost. By default a
+   * cluster with a name does so.
    */
   public JoinConfig withRestoresSnapshot(boolean restoresSnapshot) {
-    return with(copy -> copy.restoresSnapshot = restoresSnapshot);
+    return with(copy -> copy.restoresSnapshot = Optional.of(restoresSnapshot));
   }
 
   /**

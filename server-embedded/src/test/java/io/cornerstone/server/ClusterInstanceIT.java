@@ -108,7 +108,10 @@ class ClusterInstanceIT {
   void aSnapshotFileStartsAClusterThatOthersJoin() throws IOException {
     final Path folder = directory.resolve("snapshots");
     final JoinConfig alone =
-        list(FreePorts.some(1)).withVoters(1).withSnapshots(folder, Duration.ofSeconds(1));
+        list(FreePorts.some(1))
+            .withVoters(1)
+            .withRestoresSnapshot(false)
+            .withSnapshots(folder, Duration.ofSeconds(1));
     final ClusterInstance source = startReady(1, alone, i -> config("source")).get(0);
     put(client(source));
     final List<Path> before = snapshots(folder); // Old files go, so their number says nothing.

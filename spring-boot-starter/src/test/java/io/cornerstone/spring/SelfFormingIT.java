@@ -151,7 +151,8 @@ class SelfFormingIT {
   @ParameterizedTest
   @CsvSource({
     "join=peers.invalid:1 data-dir=DIR, cluster-name",
-    "join=peers.invalid:1 cluster-name=shop, data-dir"
+    "join=peers.invalid:1 cluster-name=shop, data-dir",
+    "join=127.0.0.1:1 snapshot-dir=DIR, restore-snapshot"
   })
   void namesAMissingSettingAsAProperty(String settings, String missing, @TempDir Path directory) {
     Contexts.embedded()

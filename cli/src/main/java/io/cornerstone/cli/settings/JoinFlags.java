@@ -79,7 +79,8 @@ final class JoinFlags {
           "restore-snapshot",
           FlagType.SWITCH,
           "false",
-          "Start a new cluster from the newest file in --snapshot-dir.");
+          "Start a new cluster from the newest file in --snapshot-dir. Unless it is given,"
+              + " it is on with --cluster-name. Without a name, --snapshot-dir needs it.");
   static final Flag<Boolean> STAY_READY =
       GROUP.works(
           "stay-ready", FlagType.SWITCH, "false", "Stay ready while the cluster has no leader.");

@@ -83,8 +83,10 @@ public final class JoinSettings {
             .withHost(values.get(JoinFlags.HOST))
             .withZone(values.get(JoinFlags.ZONE))
             .withAcceptedSecret(values.get(JoinFlags.ACCEPTED_SECRET))
-            .withStaysReady(values.get(JoinFlags.STAY_READY))
-            .withRestoresSnapshot(values.get(JoinFlags.RESTORE_SNAPSHOT));
+            .withStaysReady(values.get(JoinFlags.STAY_READY));
+    if (values.isGiven(JoinFlags.RESTORE_SNAPSHOT)) {
+      join = join.withRestoresSnapshot(values.get(JoinFlags.RESTORE_SNAPSHOT));
+    }
     if (isSet(values, JoinFlags.CLUSTER_NAME)) {
       join = join.withClusterName(values.get(JoinFlags.CLUSTER_NAME));
     }

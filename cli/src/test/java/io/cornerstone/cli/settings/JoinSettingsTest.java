@@ -52,6 +52,18 @@ class JoinSettingsTest {
     assertThat(values.warnings()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "--cluster-name shop, false",
+    "--cluster-name shop --snapshot-dir s, true",
+    "--cluster-name shop --snapshot-dir s --restore-snapshot=false, false",
+    "--snapshot-dir s --restore-snapshot, true"
+  })
+  void aNamedClusterRestoresUnlessTheFlagSaysOtherwise(String flags, boolean restores) {
+    assertThat(JoinSettings.of(read("--join a:1 " + flags, Map.of())).restoresSnapshot())
+        .isEqualTo(restores);
+  }
+
   @Test
   void urlsThatAreNotSetAreLeftToTheInstance() {
     ListenerConfig listeners =

@@ -9,6 +9,9 @@ import java.util.Optional;
  * ServerAccess#config} returns the implementation.
  */
 public interface ConfigAccess {
+  /** Returns whether the user has turned restoring on or off. */
+  boolean isRestoreChosen(JoinConfig join);
+
   boolean hasAcceptedPlaceholder(JoinConfig join);
 
   /** Returns whether the last CAs that were set are an empty list. */

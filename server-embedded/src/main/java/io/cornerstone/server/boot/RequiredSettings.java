@@ -11,8 +11,12 @@ import java.util.Map;
 final class RequiredSettings {
   private static final Map<String, String> JAVA_CALLS =
       Map.of(
-          "cluster-name", "JoinConfig.withClusterName",
-          "data-dir", "StorageConfig.withDataDir");
+          "cluster-name",
+          "JoinConfig.withClusterName",
+          "data-dir",
+          "StorageConfig.withDataDir",
+          "restore-snapshot",
+          "JoinConfig.withRestoresSnapshot");
 
   private final List<String> problems = new ArrayList<>();
   private final List<String> settings = new ArrayList<>();
@@ -31,6 +35,11 @@ final class RequiredSettings {
           "a cluster behind a DNS name needs a cluster name, or a split brain never ends: set %s"
               + " to a name for this application and environment",
           "cluster-name");
+    } else if (hasFilesOfUnknownOwner(join)) {
+      missing.add(
+          "without a cluster name, a new cluster cannot tell whether the snapshot files are its own:"
+              + " set %s so that it restores them, or set %s to true or false",
+          "cluster-name", "restore-snapshot");
     }
     if (!plan.lookup().isLoopback() && plan.config().storage().dataDir().isEmpty()) {
       missing.add(
@@ -39,6 +48,12 @@ final class RequiredSettings {
           "data-dir");
     }
     missing.refuse();
+  }
+
+  private static boolean hasFilesOfUnknownOwner(JoinConfig join) {
+    return join.snapshotDir().isPresent()
+        && join.clusterName().isEmpty()
+        && !ServerAccess.config().isRestoreChosen(join);
   }
 
   private void add(String problem, String... names) {

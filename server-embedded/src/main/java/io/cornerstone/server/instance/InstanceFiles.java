@@ -233,10 +233,7 @@ public record InstanceFiles(
       throws IOException {
     final String name = origin.snapshot();
     if (!name.isEmpty()) {
-      final SnapshotFolder folder =
-          snapshots.orElseThrow(
-              () -> new IOException("the cluster starts from " + name + ": set its folder"));
-      try (SnapshotFile file = folder.open(name)) {
+      try (SnapshotFile file = SnapshotFolder.having(name, snapshots).open(name)) {
         Import.run(file, engine, 0);
       }
     }

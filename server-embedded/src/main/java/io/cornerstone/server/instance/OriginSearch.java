@@ -67,12 +67,17 @@ final class OriginSearch {
   void announce(Origin origin) {
     if (!origin.snapshot().isEmpty()) {
       log.info("the new cluster starts from a snapshot file: file={}", origin.snapshot());
-    } else if (!origin.equals(Origin.NONE)) {
-      snapshots.ifPresent(folder -> reader.execute(() -> warnOfPredecessors(folder)));
     }
     snapshots
         .filter(folder -> folder.isRestored() && !origin.equals(Origin.NONE))
-        .ifPresent(folder -> reader.execute(() -> warnOfIgnored(folder)));
+        .ifPresent(folder -> reader.execute(() -> warnOfUnused(folder, origin)));
+  }
+
+  private void warnOfUnused(SnapshotFolder folder, Origin origin) {
+    if (origin.snapshot().isEmpty()) {
+      warnOfPredecessors(folder);
+    }
+    warnOfIgnored(folder);
   }
 
   private void warnOfIgnored(SnapshotFolder folder) {
@@ -97,8 +102,9 @@ final class OriginSearch {
       final List<String> files = folder.predecessors();
       if (!files.isEmpty()) {
         log.warn(
-            "the new cluster starts empty, and keeps the snapshot files of an earlier one; set"
-                + " restore-snapshot to start from the newest file in future: newest={}",
+            "the new cluster starts empty, because the instance that formed it lacks the snapshot"
+                + " files or does not restore; to start from them, share the folder among all"
+                + " instances, move the newer files away, and start all instances empty: newest={}",
             folder.path().resolve(files.get(0)));
       }
     } catch (IOException e) {

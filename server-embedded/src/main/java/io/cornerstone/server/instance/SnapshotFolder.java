@@ -179,6 +179,20 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
     }
   }
 
+  /** Returns the folder of a founder, which must have the file that its cluster starts from. */
+  static SnapshotFolder having(String name, Optional<SnapshotFolder> own) throws IOException {
+    if (own.isPresent() && own.get().disk().list(own.get().path()).contains(name)) {
+      return own.get();
+    }
+    throw new IOException(
+        "the new cluster starts from the snapshot file %s, which this instance lacks"
+                .formatted(name)
+            + own.map(folder -> " in " + folder.path()).orElse("")
+            + ": share the folder among all instances; or, to start without that data, turn"
+            + " restoring off with restore-snapshot=false or JoinConfig.withRestoresSnapshot(false),"
+            + " and start all instances with empty data directories");
+  }
+
   SnapshotFile open(String name) throws IOException {
     if (!NAME.matcher(name).matches()) {
       throw new IOException(name + " is not the name of a periodic snapshot file");

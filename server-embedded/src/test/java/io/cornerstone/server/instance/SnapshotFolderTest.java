@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.server.autopilot.BootstrapConfig;
+import io.cornerstone.server.autopilot.MemberInfo;
 import io.cornerstone.server.autopilot.Origin;
 import io.cornerstone.server.backup.SnapshotContent;
+import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.mvcc.Engine;
@@ -163,6 +166,44 @@ class SnapshotFolderTest {
     assertThat(folder("app").newestIntact()).contains(needed);
   }
 
+  @Test
+  void aFounderThatLacksTheFileNamesTheRemedies() throws IOException {
+    String name = write(7, 1_000, 10);
+    MemberInfo self = new MemberInfo(1, "a", List.of("http://a:1"), List.of(), false);
+    BootstrapConfig cluster = new BootstrapConfig(9, List.of(self), new Origin(50, name));
+    disk.createDirectories(Path.of("/data"));
+    InstanceFiles files = new InstanceFiles(disk, Path.of("/data"), null, FileSizes.DEFAULT);
+    SnapshotFolder unshared = new SnapshotFolder(disk, Path.of("/own"), "app", true);
+
+    for (Optional<SnapshotFolder> own :
+        List.of(Optional.of(unshared), Optional.<SnapshotFolder>empty())) {
+      assertThatThrownBy(() -> files.createMember(1, cluster, own))
+          .hasMessageContainingAll(name, "share the folder", "restore-snapshot=false");
+    }
+    files.createMember(1, cluster, Optional.of(folder("app")));
+  }
+
+  @Test
+  void anEmptyStartBesideFilesWarnsUnlessRestoringIsOff() {
+    List<String> lines = new ArrayList<>();
+    ServerLog.Sink before = ServerLog.copyTo((level, line, cause) -> lines.add(line));
+    try {
+      for (boolean isRestored : List.of(true, false)) {
+        SnapshotFolder folder = new SnapshotFolder(disk, PATH, "shop", isRestored);
+        new OriginSearch(Optional.of(folder), new SimClock(new SimEvents(), 0, 1), Runnable::run)
+            .announce(new Origin(5, ""));
+      }
+    } finally {
+      ServerLog.copyTo(before);
+    }
+
+    assertThat(lines)
+        .filteredOn(line -> line.contains("starts empty"))
+        .singleElement()
+        .asString()
+        .contains(SHOP, "share the folder");
+  }
+
   private String write(long clusterId, long millis, int revision) throws IOException {
     return write(clusterId, millis, revision, 0);
   }
@@ -172,7 +213,13 @@ class SnapshotFolderTest {
       throws IOException {
     HeapEngine engine = new HeapEngine();
     for (int main = 2; main <= revision; main++) {
-      KeyValue change = KeyValue.newBuilder().setKey(ByteString.copyFromUtf8("key")).build();
+      KeyValue change =
+          KeyValue.newBuilder()
+              .setKey(ByteString.copyFromUtf8("key"))
+              .setCreateRevision(2)
+              .setModRevision(main)
+              .setVersion(main - 1)
+              .build();
       engine.append(new Revision(main, 0), false, change);
     }
     if (compacted > 0) {

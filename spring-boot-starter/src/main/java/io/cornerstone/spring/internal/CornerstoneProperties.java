@@ -110,7 +110,8 @@ public record CornerstoneProperties(
    *     belongs to this machine.
    * @param snapshotDir Directory for periodic snapshot files of the instances' cluster.
    * @param snapshotInterval Time between two snapshot files.
-   * @param restoreSnapshot Whether a new cluster starts from the newest snapshot file.
+   * @param restoreSnapshot Whether a new cluster starts from the newest snapshot file. By default a
+   *     cluster with a name does. Without a name, snapshot-dir needs this choice.
    * @param clusterName Name of the cluster of the instances. Different names never mix. Needed if
    *     join is a DNS name.
    * @param stayReady Whether the application stays ready while the cluster has no leader.
@@ -131,7 +132,7 @@ public record CornerstoneProperties(
       @Nullable String peerUrl,
       @Nullable String snapshotDir,
       @DefaultValue("1h") Duration snapshotInterval,
-      @DefaultValue("false") boolean restoreSnapshot,
+      @Nullable Boolean restoreSnapshot,
       @Nullable String clusterName,
       @DefaultValue("false") boolean stayReady,
       @Nullable String host,

@@ -65,7 +65,7 @@ final class EmbeddedStart {
     if (settings.clusterName() != null) {
       throw needsJoin("cluster-name");
     }
-    if (settings.restoreSnapshot()) {
+    if (Objects.requireNonNullElse(settings.restoreSnapshot(), false)) {
       throw needsJoin("restore-snapshot");
     }
     if (settings.voters() != 1) {
@@ -125,8 +125,11 @@ final class EmbeddedStart {
             "embedded.voters",
             join.withJoinOnly(settings.joinOnly())::withVoters,
             settings.voters());
-    join =
-        join.withStaysReady(settings.stayReady()).withRestoresSnapshot(settings.restoreSnapshot());
+    join = join.withStaysReady(settings.stayReady());
+    Boolean restores = settings.restoreSnapshot();
+    if (restores != null) {
+      join = join.withRestoresSnapshot(restores);
+    }
     join =
         SetupException.set("embedded.host", join::withHost, Objects.toString(settings.host(), ""));
     join =
@@ -145,7 +148,7 @@ final class EmbeddedStart {
         secret == null ? join : SetupException.set("embedded.secret", join::withSecret, secret);
     String snapshotDir = settings.snapshotDir();
     if (snapshotDir == null) {
-      if (settings.restoreSnapshot()) {
+      if (Objects.requireNonNullElse(settings.restoreSnapshot(), false)) {
         throw SetupException.invalid(
             "cornerstone.embedded.restore-snapshot", "it needs cornerstone.embedded.snapshot-dir");
       }
