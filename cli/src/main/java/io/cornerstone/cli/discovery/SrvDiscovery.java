@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the initial members from SRV records, as etcd does: {@code _etcd-server-ssl._tcp} for
@@ -20,8 +18,6 @@ import org.slf4j.LoggerFactory;
  * its name; the others are numbered until they publish their names.
  */
 public final class SrvDiscovery {
-  private static final Logger log = LoggerFactory.getLogger(SrvDiscovery.class);
-
   private final SrvLookup lookup;
 
   public SrvDiscovery(SrvLookup lookup) {
@@ -35,19 +31,23 @@ public final class SrvDiscovery {
    * @param serviceSuffix suffix of the service name, which follows a dash; empty for none
    * @param self name of this member
    * @param peerUrls advertised peer URLs of this member
-   * @throws IOException with a single line, if there are no records or this member is not among
-   *     them
+   * @throws IOException with a single line, if there are no records, one does not resolve, or this
+   *     member is not among them
    */
   public Map<String, List<URI>> find(
       String domain, String serviceSuffix, String self, List<URI> peerUrls) throws IOException {
     final List<URI> all = new ArrayList<>();
     IOException failure = null;
     for (String scheme : List.of("https", "http")) {
+      final String service = service(scheme, serviceSuffix, domain);
+      final List<SrvRecord> records;
       try {
-        all.addAll(urls(scheme, service(scheme, serviceSuffix, domain)));
+        records = lookup.find(service);
       } catch (IOException e) {
-        failure = e;
+        failure = e; // Most domains have records for only one of the schemes.
+        continue;
       }
+      all.addAll(urls(scheme, service, records));
     }
     if (all.isEmpty()) {
       throw new IOException(
@@ -66,22 +66,30 @@ public final class SrvDiscovery {
         + domain;
   }
 
-  private List<URI> urls(String scheme, String service) throws IOException {
+  /** Skips no record, since members with different lists would found different clusters. */
+  private static List<URI> urls(String scheme, String service, List<SrvRecord> records)
+      throws IOException {
     final List<URI> urls = new ArrayList<>();
-    for (SrvRecord target : lookup.find(service)) {
-      try {
-        final URI url = URI.create(scheme + "://" + target.target() + ":" + target.port());
-        if (address(url).isPresent()) {
-          urls.add(url);
-        } else {
-          log.warn("ignoring member, host not resolved: service={} url={}", service, url);
-        }
-      } catch (IllegalArgumentException e) {
-        log.warn("ignoring member, invalid host: service={} host={}", service, target.target());
+    for (SrvRecord record : records) {
+      final String target = record.target() + ":" + record.port();
+      final Optional<URI> url = resolvable(scheme + "://" + target);
+      if (url.isEmpty()) {
+        throw new IOException(
+            "the SRV record %s of %s does not resolve: start again when it does, or remove the record; or replace --discovery-srv by --initial-cluster"
+                .formatted(target, service));
       }
+      urls.add(url.get());
     }
     urls.sort(null);
     return urls;
+  }
+
+  private static Optional<URI> resolvable(String text) {
+    try {
+      return Optional.of(URI.create(text)).filter(url -> address(url).isPresent());
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
   }
 
   private static Map<String, List<URI>> named(List<URI> urls, String self, List<URI> peerUrls)

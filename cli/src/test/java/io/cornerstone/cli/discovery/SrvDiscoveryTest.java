@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SrvDiscoveryTest {
   private static final List<URI> OWN = List.of(URI.create("http://127.0.0.1:2"));
@@ -57,6 +59,22 @@ class SrvDiscoveryTest {
     assertThatThrownBy(() -> discovery.find("example.com", "", "me", OWN))
         .as("http is not https")
         .hasMessageContaining("cannot find local etcd member \"me\" in SRV records");
+  }
+
+  /** The JDK rejects both hosts without asking a name server. */
+  @ParameterizedTest
+  @CsvSource({
+    "_etcd-server._tcp.example.com, [::1%absent0]",
+    "_etcd-server-ssl._tcp.example.com, [::1%absent0]",
+    "_etcd-server._tcp.example.com, no host"
+  })
+  void failsAndNamesARecordThatDoesNotResolve(String service, String host) {
+    records.put("_etcd-server._tcp.example.com", List.of(at("localhost", 2)));
+    records.put(service, List.of(at("localhost", 2), at(host, 3)));
+
+    assertThatThrownBy(() -> discovery.find("example.com", "", "me", OWN))
+        .isInstanceOf(IOException.class)
+        .hasMessageContainingAll(service, host + ":3", "does not resolve");
   }
 
   @Test
