@@ -136,7 +136,7 @@ public final class MutexLock implements Lock {
     public boolean release(Hold hold) {
       held.put(() -> {});
       CompletableFuture<ReleaseOutcome> release = hold.release();
-      Deadline.never(client()).awaitUninterruptibly(release);
+      Blocking.awaitCluster(release, Deadline.never(client()));
       return Waiting.join(release) == ReleaseOutcome.RELEASED;
     }
 

@@ -83,7 +83,7 @@ public final class Acquisition {
     boolean wasHeld = hold.isHeld();
     CompletableFuture<Void> stored = ((WriteHold) hold).downgrade();
     try {
-      if (wasHeld && Deadline.ofCall(context.client()).awaitUninterruptibly(stored)) {
+      if (wasHeld && Blocking.awaitCluster(stored, Deadline.ofCall(context.client()))) {
         Waiting.join(stored);
       }
       return wasHeld;
@@ -117,7 +117,7 @@ public final class Acquisition {
   boolean release() {
     boolean wasHeld = hold.isHeld(); // The release may stay unanswered, or in doubt.
     CompletableFuture<ReleaseOutcome> release = startRelease();
-    boolean isAnswered = Deadline.ofCall(context.client()).awaitUninterruptibly(release);
+    boolean isAnswered = Blocking.awaitCluster(release, Deadline.ofCall(context.client()));
     forgetAfter(release); // Only now: with a stage, the answer would pass the callback executor.
     if (!isAnswered || context.lifecycle().isClosing()) {
       return wasHeld;

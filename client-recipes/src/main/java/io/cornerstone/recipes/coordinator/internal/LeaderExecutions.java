@@ -8,7 +8,6 @@ import io.cornerstone.recipes.coordinator.internal.LeaderWork.Code;
 import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Once;
-import io.cornerstone.recipes.internal.plumbing.Threads;
 import io.cornerstone.recipes.internal.work.CallbackTerm;
 import io.cornerstone.recipes.internal.work.Task;
 import io.cornerstone.recipes.internal.work.Tasks;
@@ -198,7 +197,7 @@ final class LeaderExecutions {
               + " if it is meant to run for the whole term, pass it to lead as a task",
           name,
           Durations.text(time),
-          Threads.stackOf(thread));
+          Execution.stackOf(thread));
     }
 
     private void end() throws Exception {

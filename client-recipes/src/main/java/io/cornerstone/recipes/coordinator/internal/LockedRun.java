@@ -65,7 +65,7 @@ public final class LockedRun implements Registration {
             : "its thread is interrupted";
     LOG.warn("{}, and keeps others waiting until it ends; {}", describe(), effect, stack);
     Duration patience = context.lifecycle().closeTimeout();
-    warning.put(Environment.of(context.client()).after(patience, () -> warnOfStuck(run, patience)));
+    warning.put(run.reportIfStuck(patience, () -> warnOfStuck(run, patience)));
   }
 
   private void warnOfStuck(Execution run, Duration patience) {

@@ -7,6 +7,7 @@ import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.time.Duration;
@@ -94,7 +95,7 @@ public final class CommitSender {
       DeferredWrite write, CompletableFuture<?> put, Deadline timeout) {
     if (requireNonNull(write.item()).hasBoundedQueue() && !outage.isKnown()) {
       outage.watch(put, timeout);
-      timeout.withAttempt().awaitUninterruptibly(put);
+      Blocking.awaitCluster(put, timeout.withAttempt());
       if (!outage.isSuspected() && put.cancel(false)) {
         return Optional.of(
             new IndeterminateException(
@@ -104,7 +105,7 @@ public final class CommitSender {
       }
     } else if (!outage.isSuspected()) {
       outage.watch(put, timeout);
-      Deadline.after(BUFFERED_WAIT, client).awaitUninterruptibly(put);
+      Blocking.awaitCluster(put, Deadline.after(BUFFERED_WAIT, client));
     }
     if (put.isDone()) {
       return failureOf(put);
@@ -116,7 +117,7 @@ public final class CommitSender {
 
   private Optional<Throwable> failureOf(CompletableFuture<?> write) {
     try {
-      Deadline.never(client).awaitUninterruptibly(write);
+      Blocking.awaitCluster(write, Deadline.never(client));
       Waiting.join(write);
       return Optional.empty();
     } catch (RuntimeException e) {

@@ -8,7 +8,6 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
-import io.cornerstone.recipes.internal.plumbing.Threads;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,6 +51,8 @@ public final class Execution {
 
   private final Environment environment;
   private final Duration margin;
+  private final UserTime userTime;
+  private final AtomicBoolean hasStuckReport = new AtomicBoolean();
   private final Set<Reason> reasons = new CopyOnWriteArraySet<>();
 
   /** These also have the entries of the work inside this one. */
@@ -72,6 +73,7 @@ public final class Execution {
   public Execution(Environment environment, Duration margin) {
     this.environment = environment;
     this.margin = margin;
+    this.userTime = new UserTime(environment);
   }
 
   /** Returns the innermost execution of the calling thread, or null outside any work. */
@@ -166,7 +168,37 @@ public final class Execution {
 
   /** Returns where the work is now. The result is empty while it has no thread. */
   public Optional<Throwable> stack() {
-    return Optional.ofNullable(thread).map(Threads::stackOf);
+    return Optional.ofNullable(thread).map(Execution::stackOf);
+  }
+
+  /** Returns where a thread is now, in the form that a logger prints. */
+  public static Throwable stackOf(Thread thread) {
+    Throwable stack = new Throwable("the stack of the thread " + thread.getName());
+    stack.setStackTrace(thread.getStackTrace());
+    return stack;
+  }
+
+  /**
+   * Reports that a recipe makes the calling thread wait for the cluster, whether it is interrupted
+   * or not, until it closes the result. Its work is not stuck meanwhile.
+   */
+  public static Registration beginClusterWait() {
+    List<Execution> waiting = ofThisThread();
+    waiting.forEach(each -> each.userTime.beginWait());
+    return () -> waiting.forEach(each -> each.userTime.endWait());
+  }
+
+  /** Runs an action as a callback when the work has spent a further time in code of the user. */
+  public Registration afterUserTime(Duration time, Runnable action) {
+    return userTime.after(time, action);
+  }
+
+  /**
+   * As {@link #afterUserTime}, for the warning that shows the stack of work which was told to stop.
+   * Only the first call has an effect, so that the log has one such warning.
+   */
+  public Registration reportIfStuck(Duration patience, Runnable warning) {
+    return hasStuckReport.getAndSet(true) ? () -> {} : afterUserTime(patience, warning);
   }
 
   /** Records a reason, and does not tell the work yet. */

@@ -2,8 +2,10 @@ package io.cornerstone.recipes.internal.plumbing;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.recipes.internal.context.Execution;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
@@ -33,11 +35,22 @@ public final class Blocking {
   /** As {@link #get}, but an interrupt does not end the wait; it stays set. */
   public static <T> T getUninterruptibly(Client client, CompletableFuture<T> call) {
     try {
-      Deadline.never(client).awaitUninterruptibly(call);
+      awaitCluster(call, Deadline.never(client));
     } catch (RuntimeException | Error e) {
       abandon(call, e);
     }
     return result(call);
+  }
+
+  /**
+   * As {@link Deadline#awaitUninterruptibly}, for a request that a recipe has sent on a thread of
+   * the user. The work of that thread is not reported as stuck for this wait.
+   */
+  @CanIgnoreReturnValue
+  public static boolean awaitCluster(CompletableFuture<?> request, Deadline deadline) {
+    try (Registration unused = Execution.beginClusterWait()) {
+      return deadline.awaitUninterruptibly(request);
+    }
   }
 
   private static <T> T result(CompletableFuture<T> call) {
@@ -105,7 +118,7 @@ public final class Blocking {
    * remaining keys are deleted with the session's lease.
    */
   public static void awaitEnd(Client client, CompletableFuture<?> closing) {
-    Deadline.ofCall(client).awaitUninterruptibly(closing);
+    awaitCluster(closing, Deadline.ofCall(client));
   }
 
   /**
@@ -114,7 +127,7 @@ public final class Blocking {
    * @throws CompletionException if the cluster refuses it
    */
   public static void awaitRelease(Client client, CompletableFuture<?> release) {
-    if (Deadline.ofCall(client).awaitUninterruptibly(release)) {
+    if (awaitCluster(release, Deadline.ofCall(client))) {
       Waiting.join(release);
     }
   }

@@ -41,13 +41,6 @@ public final class Threads {
         || (waitsOnMonitor(thread) && waitsIn(thread, "java.lang.Shutdown", "exit"));
   }
 
-  /** Returns where a thread is now, in the form that a logger prints. */
-  public static Throwable stackOf(Thread thread) {
-    Throwable stack = new Throwable("the stack of the thread " + thread.getName());
-    stack.setStackTrace(thread.getStackTrace());
-    return stack;
-  }
-
   /** Whether a thread waits for its next task, in a pool of the JDK or in Tomcat's copy of one. */
   public static boolean isIdleInPool(Thread thread) {
     if (thread.isInterrupted()) {

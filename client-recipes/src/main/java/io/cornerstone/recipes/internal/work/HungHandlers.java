@@ -134,7 +134,7 @@ public final class HungHandlers implements Registration {
             .thenRun(
                 () -> {
                   Instant at = JobClock.now(client);
-                  delay.put(environment.after(STOP_TIME, () -> markIfStuck(task, item, at, mark)));
+                  delay.put(task.afterUserTime(STOP_TIME, () -> markIfStuck(task, item, at, mark)));
                 });
     return () -> {
       delay.close();

@@ -16,7 +16,6 @@ import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.TraceParent;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
-import io.cornerstone.recipes.internal.plumbing.Threads;
 import io.cornerstone.recipes.internal.work.RunningWork.Activity;
 import io.cornerstone.recipes.internal.work.WorkEnd.Cause;
 import io.cornerstone.recipes.internal.work.WorkEnd.CutOff;
@@ -149,6 +148,11 @@ public final class Task {
     return Optional.ofNullable(activity).flatMap(Activity::stack);
   }
 
+  /** See {@link Execution#afterUserTime}. The work must have begun. */
+  Registration afterUserTime(Duration time, Runnable action) {
+    return requireNonNull(execution).afterUserTime(time, action);
+  }
+
   public boolean isOfCaller() {
     Activity begun = activity;
     return begun != null && begun.isOfCaller() && !begun.hasEnded();
@@ -200,7 +204,7 @@ public final class Task {
           Call call = new Call(code);
           // If this work closes the coordinator, the closing must continue on another thread.
           Registration visit = WorkContext.current().with(runner.work()).enter();
-          Registration timer = warnIfStuck(Thread.currentThread(), "the call of onRevoked");
+          Registration timer = warnIfStuck(call, "the call of onRevoked");
           try (visit;
               timer) {
             var unused = call.run();
@@ -263,28 +267,25 @@ public final class Task {
 
   /** Runs the work, and logs where it is if it ignores a stop. */
   private Call watched(Code code) {
-    Thread thread = Thread.currentThread();
     Call call = new Call(code);
     try (Slot timer = new Slot()) {
-      Execution.onStop(() -> timer.put(warnIfStuck(thread, "its interrupt")));
+      Execution.onStop(() -> timer.put(warnIfStuck(call, "its interrupt")));
       var unused = call.run();
       return call;
     }
   }
 
-  private Registration warnIfStuck(Thread thread, String since) {
-    return runner
-        .environment()
-        .after(
-            runner.patience(),
-            () ->
-                LOG.warn(
-                    "the work of {} is stuck: it still runs {} after {}; CurrentWork.onStop can close"
-                        + " what it waits for",
-                    id,
-                    Durations.text(runner.patience()),
-                    since,
-                    Threads.stackOf(thread)));
+  private Registration warnIfStuck(Call call, String since) {
+    return call.stops.reportIfStuck(
+        runner.patience(),
+        () ->
+            LOG.warn(
+                "the work of {} is stuck: it still runs {} after {}; CurrentWork.onStop can close"
+                    + " what it waits for",
+                id,
+                Durations.text(runner.patience()),
+                since,
+                Execution.stackOf(call.thread)));
   }
 
   private boolean isClosing() {
