@@ -109,9 +109,11 @@ public interface Hold extends Guard, AutoCloseable {
    * ended. Transient failures are retried as long as the session lives.
    *
    * <p>First interrupts the work in {@link #call} and cancels the future of {@link #callAsync}, and
-   * waits until that work has ended and that future is complete, at most for the client's call
-   * timeout. Work that releases the hold on its own thread is neither interrupted nor awaited, and
-   * returns its result.
+   * waits until that work has ended and that future is complete. If that takes longer than the
+   * client's call timeout, a warning is logged, and only the loss of the hold or a forced release
+   * ends the wait. Work that releases the hold on its own thread is neither interrupted nor
+   * awaited, and returns its result. Work must not wait for a release that another thread has
+   * called, because each would wait for the other.
    *
    * <p>Fails with {@link io.cornerstone.client.EtcdException} if the cluster refuses to delete the
    * key, for example for lack of permission: the release is then repeated every two seconds, and by

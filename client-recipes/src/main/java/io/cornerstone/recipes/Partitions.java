@@ -22,8 +22,8 @@ import java.util.zip.CRC32;
  *
  * <p>Each partition has at most one owner, and the shares of the instances differ by at most one.
  * When an instance joins or leaves, the fewest partitions move, and the others do not pause. The
- * new owner of a partition starts when the work of the old one has ended. It waits for that at most
- * for the close timeout of the old owner, or until the session of a dead owner expires.
+ * new owner of a partition starts when the work of the old one has ended. Work that hangs keeps its
+ * partition, and blocks a change of the count, until the session of its instance ends.
  */
 public final class Partitions implements AutoCloseable {
   private final PartitionMember member;
@@ -132,7 +132,8 @@ public final class Partitions implements AutoCloseable {
 
   /**
    * Hands all partitions over and leaves for good. Waits for that at most for the close timeout of
-   * the coordinator; a call from a task or a callback of these partitions returns at once.
+   * the coordinator; a call from a task or a callback of these partitions returns at once. A
+   * partition whose work still runs is handed over when that work has ended.
    */
   @Override
   public void close() {

@@ -7,10 +7,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /**
  * The work that runs under the leases of one client. A lease that the client has lost is revoked
- * only when its work has had time to stop, because a successor starts at once. Thread-safe.
+ * only when its work has had time to stop, because a successor starts at once. The lease of a
+ * closed session is revoked only when its work has ended. Thread-safe.
  */
 public final class LeaseWork {
   private final Environment environment;
@@ -18,15 +20,21 @@ public final class LeaseWork {
   @GuardedBy("this")
   private final Set<Piece> running = new LinkedHashSet<>();
 
-  private record Piece(long lease, Duration margin, CompletableFuture<?> ended) {}
+  private record Piece(
+      long lease, Duration margin, CompletableFuture<?> ended, BooleanSupplier isExempt) {}
 
   public LeaseWork(Environment environment) {
     this.environment = environment;
   }
 
-  /** Adds work until it has ended. It may take the margin to stop. */
-  public void add(long lease, Duration margin, CompletableFuture<?> ended) {
-    Piece piece = new Piece(lease, margin, ended);
+  /**
+   * Adds work until it has ended. It may take the margin to stop.
+   *
+   * @param isExempt tells whether the calling thread would wait for the work in vain
+   */
+  public void add(
+      long lease, Duration margin, CompletableFuture<?> ended, BooleanSupplier isExempt) {
+    Piece piece = new Piece(lease, margin, ended, isExempt);
     synchronized (this) {
       running.add(piece);
     }
@@ -52,6 +60,15 @@ public final class LeaseWork {
       var unused = stopped.thenRun(limit::close);
     }
     return stopped;
+  }
+
+  /** Completes when the work under a lease has ended, except for work that is exempt. */
+  public CompletableFuture<Void> ended(long lease) {
+    return ParkingFuture.allOf(
+        of(lease).stream()
+            .filter(piece -> !piece.isExempt().getAsBoolean())
+            .map(Piece::ended)
+            .toArray(CompletableFuture<?>[]::new));
   }
 
   private synchronized List<Piece> of(long lease) {

@@ -268,8 +268,9 @@ public final class Candidate implements AutoCloseable {
 
   /**
    * Ends the candidacy, and releases the leadership if there is one. For a leader, completes when
-   * the cluster has done so. A waiting candidate does not wait for the cluster, and its key is
-   * deleted in the background. The sessions stay open.
+   * the work in {@link Leadership#call} has ended and the cluster has done so. A waiting candidate
+   * does not wait for the cluster, and its key is deleted in the background. The sessions stay
+   * open.
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {

@@ -69,6 +69,7 @@ abstract class AfterHold implements JointAcquirer.Entry {
       Hold admitted(Session blocker, List<OwnedKey> keys) {
         JointHold hold = new JointHold(session.client(), keys, false, blocker::closeAsync);
         hold.onLost(cause -> blocker.detach());
+        keys.get(0).onWorkAbandoned(blocker::detach); // A release has removed that listener.
         return hold;
       }
     };

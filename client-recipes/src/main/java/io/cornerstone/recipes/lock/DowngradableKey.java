@@ -2,6 +2,7 @@ package io.cornerstone.recipes.lock;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.WritableKey;
 import io.cornerstone.recipes.internal.layout.KeyParts;
@@ -13,7 +14,7 @@ final class DowngradableKey extends WritableKey implements WriteHold {
   static final Bytes DOWNGRADED = KeyParts.DOWNGRADED;
 
   private final AtomicBoolean isDowngrading = new AtomicBoolean();
-  private final CompletableFuture<Void> writersStopped = new ParkingFuture<>();
+  private final CompletableFuture<Boolean> writersStopped = new ParkingFuture<>();
 
   DowngradableKey(ContenderKey place, long fencingToken) {
     super(place, fencingToken);
@@ -22,8 +23,12 @@ final class DowngradableKey extends WritableKey implements WriteHold {
   @Override
   public CompletableFuture<Void> downgrade() {
     if (isDowngrading.compareAndSet(false, true)) { // Later calls must not stop work that reads.
-      var unused = stopWork().thenRun(() -> writersStopped.complete(null));
+      var unused = stopWork().thenAccept(writersStopped::complete);
     }
-    return writersStopped.thenCompose(done -> write(DOWNGRADED));
+    return writersStopped.thenCompose(
+        hasEnded ->
+            hasEnded
+                ? write(DOWNGRADED)
+                : ParkingFuture.failedFuture(new HoldLostException("the hold is over: " + key())));
   }
 }

@@ -9,8 +9,9 @@ public interface WriteHold extends Hold {
    * Turns this writer into a reader. No other writer can acquire the lock in between, and the
    * readers that wait right after this one acquire it too. Release the same hold later.
    *
-   * <p>Completes when the cluster has stored the change. Further calls have no effect. Fails with
-   * {@link io.cornerstone.recipes.HoldLostException} if the lock is lost.
+   * <p>First stops the work in {@link #call} and {@link #callAsync}, and waits for its end, as
+   * {@link #release} does. Completes when the cluster has stored the change. Further calls have no
+   * effect. Fails with {@link io.cornerstone.recipes.HoldLostException} if the lock is lost.
    */
   CompletableFuture<Void> downgrade();
 }

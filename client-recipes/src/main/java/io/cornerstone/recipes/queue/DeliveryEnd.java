@@ -163,10 +163,10 @@ final class DeliveryEnd {
   }
 
   /**
-   * @param stopWork stops the work under the delivery, and completes when that has ended
+   * @param stopWork stops the work under the delivery, and tells whether that has ended
    */
   CompletableFuture<ReleaseOutcome> giveBack(
-      GiveBack way, Supplier<CompletableFuture<Void>> stopWork) {
+      GiveBack way, Supplier<CompletableFuture<Boolean>> stopWork) {
     Settlement next = new Settlement(Kind.GIVE_BACK);
     isEnding = true; // First, so that no work starts which the stop would miss.
     giveBack(way, next, stopWork.get());
@@ -174,17 +174,17 @@ final class DeliveryEnd {
   }
 
   void timeOut(GiveBack way) {
-    giveBack(way, new Settlement(Kind.TIMEOUT), ParkingFuture.completedFuture(null));
+    giveBack(way, new Settlement(Kind.TIMEOUT), ParkingFuture.completedFuture(true));
   }
 
   /** Waits for an acknowledgement that is under way, and gives the item back if that fails. */
-  private void giveBack(GiveBack way, Settlement next, CompletableFuture<Void> workStopped) {
+  private void giveBack(GiveBack way, Settlement next, CompletableFuture<Boolean> workStopped) {
     List<Op> ops = way.ops(spec.layout(), item);
     begin(
         next,
         () -> {
           spec.reportFailure();
-          steps.whenDone(workStopped, done -> settle(ops, next), failure -> reopen(next, failure));
+          afterWork(workStopped, next, () -> settle(ops, next));
         },
         before ->
             steps.whenDone(
@@ -193,13 +193,30 @@ final class DeliveryEnd {
                 failure -> giveBack(way, next, workStopped)));
   }
 
-  CompletableFuture<?> undo() {
+  /** The lease of a session that has ended protects work that still runs, until it expires. */
+  private void afterWork(CompletableFuture<Boolean> workStopped, Settlement next, Runnable send) {
+    steps.whenDone(
+        workStopped,
+        hasEnded -> {
+          if (hasEnded || !item.hasSessionEnded()) {
+            send.run();
+          } else {
+            settled(next, ReleaseOutcome.ALREADY_LOST);
+          }
+        },
+        failure -> reopen(next, failure));
+  }
+
+  CompletableFuture<?> undo(Supplier<CompletableFuture<Boolean>> stopWork) {
+    isEnding = true;
+    CompletableFuture<Boolean> workStopped = stopWork.get();
     Bytes entry = spec.layout().ready(item.itemId());
     Op uncount = Op.put(entry, item.countBefore().encode());
     // After the end of the session, the count can be taken back until another worker acts on it.
     Op late =
         Op.when(Compare.modRevision(entry, Relation.EQUAL, item.fencingToken())).then(uncount);
-    return endUnlessEnded(next -> settle(List.of(Op.delete(item.key()), uncount), next, late));
+    List<Op> ops = List.of(Op.delete(item.key()), uncount);
+    return endUnlessEnded(next -> afterWork(workStopped, next, () -> settle(ops, next, late)));
   }
 
   CompletableFuture<?> forget() {

@@ -241,6 +241,7 @@ final class TakenItem<T> extends AbstractHold
   /** Does not wait for the work: the timeout is meant for work that hangs. */
   private void timeOut() {
     run.close();
+    work.forfeit(); // A release may be waiting for the work.
     end.timeOut(giveBacks.afterVisibilityTimeout());
   }
 
@@ -267,7 +268,7 @@ final class TakenItem<T> extends AbstractHold
 
   @Override
   public CompletableFuture<?> undo() {
-    return end.undo();
+    return end.undo(work::stopOthers);
   }
 
   @Override

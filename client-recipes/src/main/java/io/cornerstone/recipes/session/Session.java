@@ -11,6 +11,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
@@ -21,6 +22,7 @@ import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
 import io.cornerstone.recipes.internal.plumbing.Retry;
+import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -439,6 +441,11 @@ public final class Session implements AutoCloseable {
    * Ends the session and deletes all its keys. Completes when the cluster has done so. Transient
    * failures are retried within the client's call timeout. If the future fails, the keys may exist
    * until the TTL has passed. Has no effect if the session or the client is already closed.
+   *
+   * <p>Work in {@link io.cornerstone.recipes.Hold#call} or {@code callAsync} is stopped, and the
+   * keys stay until it has ended or the lease has expired. If it still runs after the call timeout,
+   * the future completes although the keys exist. Work that closes the session on its own thread is
+   * not awaited.
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
@@ -448,7 +455,7 @@ public final class Session implements AutoCloseable {
       if (isClientClosed) {
         revoked.complete(null);
       } else {
-        revoke();
+        revokeAfterWork();
       }
     }
     return revoked.copy();
@@ -465,6 +472,25 @@ public final class Session implements AutoCloseable {
       keepAlive.close();
       revoked.complete(null);
     }
+  }
+
+  /** The end of the keep-alive has told the work to stop, and lets no further work begin. */
+  private void revokeAfterWork() {
+    CompletableFuture<Void> workEnded = Environment.of(client).leaseWork().ended(leaseId().value());
+    if (!workEnded.isDone()) {
+      Timeouts.limit(
+          client,
+          workEnded,
+          client.config().callTimeout(),
+          () -> {
+            LOG.warn(
+                "work still runs in the closed session {}; what it holds stays held until the work"
+                    + " ends or the session expires",
+                leaseId());
+            revoked.complete(null);
+          });
+    }
+    var unused = workEnded.thenRun(this::revoke);
   }
 
   private void revoke() {

@@ -126,26 +126,26 @@ class RebalancingSimulationTest {
   }
 
   @Test
-  void anOwnerThatIgnoresItsInterruptDelaysOnlyItsOwnMovesAndCannotWriteAfterwards() {
+  void anOwnerThatIgnoresItsInterruptDelaysOnlyItsOwnMovesAndCanStillWrite() {
     run(
         2,
         12,
         (fleet, apps) -> {
           RareDelays.switchOff(fleet.world); // The moves are timed.
-          fleet.excused.add(apps.get(0));
+          long savedBefore = fleet.savedCheckpoints();
           fleet.stopMillis = app -> app == apps.get(0) ? 20_000 : 0;
           App third = fleet.startWithTask(12);
           fleet.world.advance(SECOND);
           assertThat(fleet.workOf(third)).isEqualTo(2);
-          fleet.world.advance(CoordinatorOptions.DEFAULT.closeTimeout());
-          assertThat(fleet.workOf(third)).isEqualTo(4);
+          fleet.world.advance(CoordinatorOptions.DEFAULT.closeTimeout().multipliedBy(3));
+          assertThat(fleet.workOf(third)).isEqualTo(2);
           fleet.awaitEven(12);
-          fleet.world.advance(SECOND);
-          assertThat(fleet.refusedWrites).isEqualTo(2);
+          assertThat(fleet.savedCheckpoints()).isEqualTo(savedBefore + 4);
+          assertThat(fleet.refusedWrites).isZero();
         });
   }
 
-  /** The same without its times, and so with the rare delays. */
+  /** Only the end of its session takes the partitions of such an owner away. */
   @Test
   void anOwnerThatIgnoresItsInterruptCannotWriteAfterItsSuccessor() {
     run(
@@ -155,7 +155,8 @@ class RebalancingSimulationTest {
           fleet.excused.add(apps.get(0));
           fleet.stopMillis = app -> 20_000;
           fleet.startWithTask(4);
-          fleet.world.await("the late writes", () -> fleet.refusedWrites == 2);
+          apps.get(0).coordinator.sessions().detach();
+          fleet.world.await("the late writes", () -> fleet.refusedWrites == 4);
         });
   }
 

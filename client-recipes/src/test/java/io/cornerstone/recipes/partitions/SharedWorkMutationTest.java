@@ -21,8 +21,8 @@ class SharedWorkMutationTest extends PlantedBugs {
         "a hand-over does not wait for the work",
         faults,
         owned,
-        "store.handOverTimeout(), this::",
-        "Duration.ZERO, this::");
+        "work.stopOthers(store.patience())",
+        "ParkingFuture.completedFuture(true)");
     plant(
         "a claim does not read the checkpoint",
         faults,

@@ -157,7 +157,7 @@ class HeldWorkSimulationTest {
   }
 
   @Test
-  void aReleaseWaitsAtMostForTheCallTimeout() {
+  void aReleaseWaitsBeyondTheCallTimeout() {
     run(
         scene -> {
           Duration bound = scene.own.client().config().callTimeout();
@@ -167,11 +167,11 @@ class HeldWorkSimulationTest {
 
           CompletableFuture<ReleaseOutcome> released = hold.release();
 
-          scene.world.advance(bound.minusSeconds(1));
+          scene.world.advance(bound.multipliedBy(10).minusSeconds(1));
           assertThat(released).isNotDone();
           scene.world.advance(ofSeconds(2));
           assertThat(released).isCompletedWithValue(ReleaseOutcome.RELEASED);
-          assertThat(stubborn).isNotDone();
+          assertThat(stubborn).isDone();
         });
   }
 

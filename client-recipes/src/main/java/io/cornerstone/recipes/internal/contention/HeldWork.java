@@ -7,6 +7,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.TimerThread;
+import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.context.Execution;
@@ -27,6 +28,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs work under a hold, and stops it before the guaranteed time of the hold ends.
@@ -41,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class HeldWork {
+  private static final Logger LOG = LoggerFactory.getLogger(HeldWork.class);
+
   /** See {@link #marginFor}. */
   public static final Duration MARGIN_MAX = Duration.ofSeconds(1);
 
@@ -67,7 +72,8 @@ public final class HeldWork {
   /** The thread that runs the work; null once asynchronous work has returned its future. */
   private volatile @Nullable Thread thread = Thread.currentThread();
 
-  private volatile @Nullable SometimesOnThread future;
+  /** The future of asynchronous work. */
+  private volatile @Nullable CompletableFuture<?> future;
 
   /** Ends the message of a loss. It is empty unless the cause is in this process. */
   private volatile String explanation = "";
@@ -90,6 +96,11 @@ public final class HeldWork {
   /** A future of work that has a thread at times. That thread can release the hold itself. */
   public interface SometimesOnThread {
     boolean isOnCallingThread();
+  }
+
+  /** A future of work that never completes if one of its threads calls {@code System.exit}. */
+  public interface MayLoseThread {
+    boolean isThreadGone();
   }
 
   /** A hold that also ends at a time limit of its own. */
@@ -198,7 +209,7 @@ public final class HeldWork {
       return ParkingFuture.failedFuture(isBeforeNestedWork(e) ? afterWorkBegan(e) : e);
     }
     watchdog.thread = null;
-    watchdog.future = running instanceof SometimesOnThread lending ? lending : null;
+    watchdog.future = running;
     Executor canceller = running instanceof QuickToCancel ? Runnable::run : callbacks;
     var unusedStop = stopped.thenRunAsync(() -> running.cancel(true), canceller);
     var unusedCancel = result.whenComplete((value, failure) -> running.cancel(true));
@@ -221,9 +232,8 @@ public final class HeldWork {
   private void start() {
     groups.forEach(group -> group.add(this));
     if (session != null) {
-      environment
-          .leaseWork()
-          .add(session.leaseId().value(), sessionMargin.isZero() ? margin : sessionMargin, left);
+      Duration timeToStop = sessionMargin.isZero() ? margin : sessionMargin;
+      environment.leaseWork().add(session.leaseId().value(), timeToStop, left, this::isExempt);
     }
     lossListener.put(hold.onLost(cause -> stop()));
     check();
@@ -260,15 +270,36 @@ public final class HeldWork {
   }
 
   boolean isCaller() {
-    SometimesOnThread lending = future;
     return Thread.currentThread().equals(thread)
-        || (lending != null && lending.isOnCallingThread());
+        || (future instanceof SometimesOnThread lending && lending.isOnCallingThread());
+  }
+
+  /** Whether the calling thread would wait for this work in vain. */
+  boolean isExempt() {
+    return isCaller() || isThreadGone();
   }
 
   /** Whether the work will never end, and never do anything again. */
-  boolean isThreadGone() {
+  private boolean isThreadGone() {
     Thread running = thread;
-    return running != null && Threads.isGone(running);
+    return running != null
+        ? Threads.isGone(running)
+        : future instanceof MayLoseThread threads && threads.isThreadGone();
+  }
+
+  /** Logs the stack of work that delays a release, unless its task does that. */
+  void warnIfStuck(Duration patience) {
+    Registration warning =
+        execution.reportIfStuck(
+            patience,
+            () ->
+                LOG.warn(
+                    "work under {} still runs {} after it was told to stop; the release waits until"
+                        + " it ends, or until the hold is lost",
+                    hold.key(),
+                    Durations.text(patience),
+                    execution.stack().orElse(null)));
+    var unused = left.thenRun(warning::close);
   }
 
   /** Completes when a release need not wait for the work any longer. */

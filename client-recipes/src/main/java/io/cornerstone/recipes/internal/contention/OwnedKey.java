@@ -85,6 +85,7 @@ public class OwnedKey extends AbstractHold {
   private final Registration watchTimer;
   private final Meters.HoldEnd meter;
   private final AtomicReference<State> state = new AtomicReference<>(new Held());
+  private volatile Runnable whenWorkAbandoned = () -> {};
 
   // These tell users. No decision reads them.
   private final Listeners<LossCause> lossListeners;
@@ -123,9 +124,14 @@ public class OwnedKey extends AbstractHold {
     return work;
   }
 
-  /** Stops the work of other threads; completes when it has ended, or after the call timeout. */
-  protected final CompletableFuture<Void> stopWork() {
+  /** See {@link WorkGroup#stopOthers()}. */
+  protected final CompletableFuture<Boolean> stopWork() {
     return work.stopOthers();
+  }
+
+  /** Sets a short action for a release that stops waiting for work, because the key is lost. */
+  public final void onWorkAbandoned(Runnable action) {
+    whenWorkAbandoned = action;
   }
 
   @Override
@@ -248,13 +254,19 @@ public class OwnedKey extends AbstractHold {
       return stopAndDelete(joint);
     }
     watchTimer.close();
-    watch.close();
     WaiterFuture<ReleaseOutcome> result = new WaiterFuture<>(environment);
     // The stages of others do not belong on the thread of this caller.
     Executor answers = over.getNumberOfDependents() == 0 ? result::dispatch : environment;
     var unused =
         work.stopOthers()
-            .thenCompose(stopped -> place.remove(answers, joint))
+            .thenCompose(
+                hasEnded -> {
+                  watch.close(); // Until here, it can report a forced release.
+                  if (!hasEnded) {
+                    whenWorkAbandoned.run();
+                  }
+                  return place.remove(answers, joint);
+                })
             .whenComplete(
                 (existed, refusal) -> {
                   if (refusal == null) {
@@ -308,6 +320,9 @@ public class OwnedKey extends AbstractHold {
   }
 
   private void lose(LossCause cause, boolean isForced) {
+    if (cause == LossCause.KEY_DELETED) { // After a refused access, the key may still exist.
+      work.forfeit();
+    }
     if (!(state.getAndUpdate(now -> now instanceof Held ? new Lost(cause) : now) instanceof Held)) {
       return;
     }

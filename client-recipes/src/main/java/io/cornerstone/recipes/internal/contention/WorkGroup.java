@@ -2,8 +2,8 @@ package io.cornerstone.recipes.internal.contention;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.ParkingFuture;
-import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
@@ -12,21 +12,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The work that runs under one key. A release stops it, and waits for it, before the key is
- * deleted.
+ * deleted. That wait has no limit while the key excludes others, since a successor would work
+ * beside it.
  *
  * <p>Work starts and ends on the threads of the user, which cannot wait for a step of an executor.
  * So a lock guards the state.
  */
 public final class WorkGroup {
-  private static final Logger LOG = LoggerFactory.getLogger(WorkGroup.class);
-
   private final Session session;
   private final Client client;
+  private final CompletableFuture<Void> forfeited = new ParkingFuture<>();
 
   @GuardedBy("this")
   private final Set<HeldWork> running = new LinkedHashSet<>();
@@ -77,37 +75,47 @@ public final class WorkGroup {
   }
 
   /**
-   * Stops all work except that of the calling thread. Completes when it has ended, or after the
-   * client's call timeout.
+   * Reports that the key no longer excludes others, or is taken away: by a loss, a forced release
+   * or a time limit of the user. A release then waits for the work only for its patience.
    */
-  public CompletableFuture<Void> stopOthers() {
-    Duration bound = client.config().callTimeout();
-    return stopOthers(
-        bound,
-        () ->
-            LOG.warn(
-                "work still runs {} after its interrupt; its hold is given up anyway",
-                Durations.text(bound)));
+  public void forfeit() {
+    forfeited.complete(null);
   }
 
-  /** As {@link #stopOthers()}, with another bound, and an action for work that outlasts it. */
-  public CompletableFuture<Void> stopOthers(Duration bound, Runnable whenLate) {
+  /** As {@link #stopOthers(Duration)}, with the client's call timeout as the patience. */
+  public CompletableFuture<Boolean> stopOthers() {
+    return stopOthers(client.config().callTimeout());
+  }
+
+  /**
+   * Stops all work except that of the calling thread, and completes with true when it has ended.
+   *
+   * <p>Completes with false if work outlasts the patience, and the key is {@linkplain #forfeit
+   * forfeited} or the session has ended. The caller must send nothing in a session that has ended,
+   * because the lease of a closed session protects the work until it expires.
+   *
+   * @param patience after which the stack of the work is logged
+   */
+  public CompletableFuture<Boolean> stopOthers(Duration patience) {
     List<HeldWork> others = new ArrayList<>(snapshot());
-    others.removeIf(work -> work.isCaller() || work.isThreadGone());
+    others.removeIf(HeldWork::isExempt);
     if (others.isEmpty()) {
-      return ParkingFuture.completedFuture(null);
+      return ParkingFuture.completedFuture(true);
     }
     others.forEach(HeldWork::stop);
+    others.forEach(work -> work.warnIfStuck(patience));
     CompletableFuture<Boolean> hasEnded =
         ParkingFuture.allOf(
                 others.stream().map(HeldWork::left).toArray(CompletableFuture<?>[]::new))
             .thenApply(done -> true);
-    Timeouts.complete(client, hasEnded, false, bound);
-    return hasEnded.thenAcceptAsync(
-        isInTime -> {
-          if (!isInTime) {
-            whenLate.run();
-          }
+    CompletableFuture<Void> late = new ParkingFuture<>();
+    Timeouts.complete(client, late, null, patience);
+    Registration sessionEnd = session.onEnded(last -> forfeit());
+    var unused = late.runAfterBoth(forfeited, () -> hasEnded.complete(false));
+    return hasEnded.whenCompleteAsync(
+        (isInTime, never) -> {
+          late.cancel(false);
+          sessionEnd.close();
         },
         client.callbackExecutor());
   }

@@ -25,11 +25,17 @@ public final class CallbackTerm {
    * Cancelling this future only asks the term to end. So a release of the hold waits until the
    * second callback has returned.
    */
-  private final class End extends ParkingFuture<WorkEnd> implements HeldWork.QuickToCancel {
+  private final class End extends ParkingFuture<WorkEnd>
+      implements HeldWork.QuickToCancel, HeldWork.MayLoseThread {
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
       mustEnd.complete(null); // The hold itself interrupts the first callback.
       return false;
+    }
+
+    @Override
+    public boolean isThreadGone() {
+      return hasLostThread();
     }
   }
 
@@ -140,11 +146,14 @@ public final class CallbackTerm {
 
   /** Gives up a callback that has called {@code System.exit}, and returns whether one has. */
   public boolean endIfThreadGone() {
-    boolean isGone =
-        opening.isThreadGone() || closing.isThreadGone() || closingDirectly.isThreadGone();
+    boolean isGone = hasLostThread();
     if (isGone) {
       ended.complete(WorkEnd.CutOff.STOPPED);
     }
     return isGone;
+  }
+
+  private boolean hasLostThread() {
+    return opening.isThreadGone() || closing.isThreadGone() || closingDirectly.isThreadGone();
   }
 }

@@ -31,8 +31,8 @@ public interface QueueHold extends Hold {
   DeliveryCount countBefore();
 
   /**
-   * Returns the item to its place, and does not count the delivery. The caller must make sure that
-   * no work runs under this hold any more.
+   * Returns the item to its place, and does not count the delivery. It first stops the work of
+   * other threads, as a release does.
    */
   CompletableFuture<?> undo();
 

@@ -9,7 +9,6 @@ import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
-import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
@@ -20,6 +19,7 @@ import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.Subject;
 import io.cornerstone.recipes.internal.meters.Meters;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
+import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
@@ -27,8 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The hold of one partition. Unlike a lock, it has no watcher and does not delete its key. Its
@@ -40,8 +39,6 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class OwnedPartition extends AbstractHold {
-  private static final Logger LOG = LoggerFactory.getLogger(OwnedPartition.class);
-
   private final Session session;
   private final Client client;
   private final Environment environment;
@@ -56,6 +53,9 @@ public final class OwnedPartition extends AbstractHold {
   private final CompletableFuture<Void> stopped = new ParkingFuture<>();
   private final CompletableFuture<ReleaseOutcome> gone = new ParkingFuture<>();
   private volatile boolean isReleasedByUser;
+  private volatile @Nullable Callback callback; // The one that runs now.
+
+  private record Callback(Thread thread, CompletableFuture<Void> returned) {}
 
   private enum State {
     HELD,
@@ -116,8 +116,8 @@ public final class OwnedPartition extends AbstractHold {
   }
 
   /**
-   * Completes after the hand-over or the loss, when the work has ended or has used up the time that
-   * it gets to stop.
+   * Completes after the hand-over or the loss, when the work has ended. Only after a loss, it also
+   * completes if the work has used up its patience.
    */
   CompletableFuture<Void> stopped() {
     return stopped;
@@ -134,6 +134,7 @@ public final class OwnedPartition extends AbstractHold {
   /** Reports that the key is gone. The cause is empty if its {@link Ownership} has deleted it. */
   void end(Optional<LossCause> loss) {
     meter.ended(loss);
+    work.forfeit();
     if (loss.isPresent() && state.getAndSet(State.LOST) == State.HELD) {
       environment.execute(() -> lossListeners.notifyListeners(loss.get()));
       stopWork();
@@ -151,18 +152,26 @@ public final class OwnedPartition extends AbstractHold {
     environment.execute(
         () -> {
           var unused =
-              work.stopOthers(store.handOverTimeout(), this::logLateStop)
-                  .whenComplete((done, failure) -> stopped.complete(null));
+              work.stopOthers(store.patience())
+                  .whenComplete((hasEnded, failure) -> stopped.complete(null));
         });
   }
 
-  private void logLateStop() {
-    LOG.warn(
-        "partition {} of {} still works {} after it was told to stop, and may now get a second"
-            + " owner; if it needs more time, raise CoordinatorOptions.withCloseTimeout",
-        partition(),
-        store.name(),
-        Durations.text(store.handOverTimeout()));
+  /** Calls a listener of the user, who may release this partition from there. */
+  void runCallback(PartitionWork.Code code) throws Exception {
+    Callback running = new Callback(Thread.currentThread(), new ParkingFuture<>());
+    callback = running;
+    try {
+      code.run(this);
+    } finally {
+      callback = null;
+      running.returned().complete(null);
+    }
+  }
+
+  private Optional<Callback> callbackOfCaller() {
+    return Optional.ofNullable(callback)
+        .filter(running -> running.thread().equals(Thread.currentThread()));
   }
 
   /** Whether the key is known to be gone. */
@@ -225,11 +234,32 @@ public final class OwnedPartition extends AbstractHold {
     return () -> {};
   }
 
+  /**
+   * A release from {@code onAssigned} must still wait for {@code onRevoked}, so a callback is not
+   * detached as a task is. But it may be waiting for the result, so the release waits for that one
+   * call only for its patience.
+   */
   @Override
   public CompletableFuture<ReleaseOutcome> release() {
+    callbackOfCaller()
+        .ifPresent(own -> Timeouts.limit(client, own.returned(), store.patience(), work::forfeit));
+    beginRelease();
+    return gone.copy();
+  }
+
+  /** A callback does not wait, because the release waits for it. */
+  @Override
+  public void close() {
+    if (callbackOfCaller().isPresent()) {
+      beginRelease();
+    } else {
+      super.close();
+    }
+  }
+
+  private void beginRelease() {
     isReleasedByUser = true;
     work.detachCaller();
     giveUp();
-    return gone.copy();
   }
 }

@@ -113,7 +113,10 @@ final class Ownership {
         .forEach(OwnedPartition::giveUp);
   }
 
-  /** Deletes the keys that no work runs under, unless a request is in progress. */
+  /**
+   * Deletes the keys that no work runs under, unless a request is in progress. After the end of the
+   * session, a partition counts as stopped even if its work still runs.
+   */
   void releaseStopped() {
     if (isBusy) {
       return;
@@ -121,7 +124,7 @@ final class Ownership {
     Stream<Owner> stopped =
         owned.values().stream().filter(one -> one.stopped().isDone()).map(OwnedPartition::owner);
     List<Owner> batch = Stream.concat(stopped, strays()).limit(PartitionStore.BATCH_MAX).toList();
-    if (!batch.isEmpty()) {
+    if (!batch.isEmpty() && !session.state().isFinal()) {
       send(store.release(batch), result -> released(batch, result));
     }
   }

@@ -26,10 +26,10 @@ import java.util.stream.IntStream;
 /**
  * The transactions that change owners and members. Each can be repeated.
  *
- * @param handOverTimeout is how long work may take to stop, before its key is deleted anyway
+ * @param patience is how long work may take to stop, before a warning is logged
  */
 record PartitionStore(
-    Client client, String name, PartitionKeys keys, int count, Duration handOverTimeout) {
+    Client client, String name, PartitionKeys keys, int count, Duration patience) {
   /**
    * A server allows 128 operations, nested ones included. With the largest checkpoints, the
    * response to a claim has 1.6 MB.

@@ -177,7 +177,10 @@ public final class PartitionWork {
 
     CompletableFuture<WorkEnd> startTerm(Code onAssigned, Code onRevoked) {
       return CallbackTerm.of(tasks, id())
-          .start(partition, () -> onAssigned.run(partition), () -> onRevoked.run(partition));
+          .start(
+              partition,
+              () -> partition.runCallback(onAssigned),
+              () -> partition.runCallback(onRevoked));
     }
 
     private WorkId id() {
