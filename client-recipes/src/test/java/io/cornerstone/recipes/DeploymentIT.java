@@ -173,7 +173,7 @@ class DeploymentIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"task", "handler", "lock"})
+  @ValueSource(strings = {"task", "partition", "handler", "lock"})
   void systemExitInWorkFreesAllAtOnce(String place, TestCluster cluster, Client client)
       throws Exception {
     String prefix = "exit-" + place + "/";
@@ -212,9 +212,13 @@ class DeploymentIT {
               .withEndpoints(List.of(arguments[0]))
               .withKeyPrefix(arguments[1])
               .withCallTimeout(LONG);
-      Coordinator coordinator = Coordinator.connect(config, PATIENT).closeOnShutdown();
+      // Closing waits for the onRevoked of a partition, even if it will never be called.
+      Duration closeTimeout = arguments[2].equals("partition") ? Duration.ofSeconds(8) : LONG;
+      Coordinator coordinator =
+          Coordinator.connect(config, PATIENT.withCloseTimeout(closeTimeout)).closeOnShutdown();
       switch (arguments[2]) {
         case "task" -> coordinator.lead("leader", hold -> System.exit(STATUS));
+        case "partition" -> coordinator.partitions("shards", 1, new ExitingListener());
         case "lock" -> coordinator.lock("lock").run(LONG, hold -> System.exit(STATUS));
         default -> {
           coordinator.queue("jobs", Codec.UTF8).put("last");
@@ -223,5 +227,15 @@ class DeploymentIT {
       }
       coordinator.awaitClose();
     }
+  }
+
+  private static final class ExitingListener implements Partitions.Listener {
+    @Override
+    public void onAssigned(int partition, PartitionHold hold) {
+      System.exit(Exiting.STATUS);
+    }
+
+    @Override
+    public void onRevoked(int partition, PartitionHold hold) {}
   }
 }

@@ -24,11 +24,14 @@ final class DowngradableKey extends WritableKey implements WriteHold {
   public CompletableFuture<Void> downgrade() {
     if (isDowngrading.compareAndSet(false, true)) { // Later calls must not stop work that reads.
       var unused = stopWork().thenAccept(writersStopped::complete);
+    } else if (!writersStopped.isDone() && isCallerStopped()) {
+      return lost("the downgrade waits for the work that has called it");
     }
     return writersStopped.thenCompose(
-        hasEnded ->
-            hasEnded
-                ? write(DOWNGRADED)
-                : ParkingFuture.failedFuture(new HoldLostException("the hold is over: " + key())));
+        hasEnded -> hasEnded ? write(DOWNGRADED) : lost("the hold is over"));
+  }
+
+  private CompletableFuture<Void> lost(String reason) {
+    return ParkingFuture.failedFuture(new HoldLostException(reason + ": " + key()));
   }
 }

@@ -11,7 +11,8 @@ public interface WriteHold extends Hold {
    *
    * <p>First stops the work in {@link #call} and {@link #callAsync}, and waits for its end, as
    * {@link #release} does. Completes when the cluster has stored the change. Further calls have no
-   * effect. Fails with {@link io.cornerstone.recipes.HoldLostException} if the lock is lost.
+   * effect. Fails with {@link io.cornerstone.recipes.HoldLostException} if the lock is lost, or if
+   * the caller is work that an earlier call has stopped and still waits for.
    */
   CompletableFuture<Void> downgrade();
 }

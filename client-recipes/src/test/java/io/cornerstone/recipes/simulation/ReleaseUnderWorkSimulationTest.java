@@ -26,6 +26,7 @@ import io.cornerstone.recipes.recovery.CapturedLog;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -297,6 +298,30 @@ class ReleaseUnderWorkSimulationTest {
                           }));
           pair.world.await(scene.begun);
           assertThat(pair.keys(NAME + "/")).isZero();
+        });
+  }
+
+  @Test
+  void workDoesNotWaitForADowngradeThatWaitsForIt() {
+    Pair.run(
+        pair -> {
+          Scene scene = new Scene(pair);
+          WriteHold hold = pair.world.await(new ReadWriteLock(scene.anna, NAME).acquireWrite());
+          Callable<Boolean> work =
+              () -> {
+                try {
+                  return hangAndReturn(pair);
+                } finally {
+                  blockUntil(pair.anna, hold.downgrade());
+                }
+              };
+          var unused = onThread(pair.anna, () -> hold.call(work));
+          pair.world.advance(SECOND);
+
+          CompletableFuture<Void> downgraded = hold.downgrade();
+
+          pair.world.advance(WAIT);
+          assertThat(downgraded).isCompleted();
         });
   }
 

@@ -294,8 +294,8 @@ public final class HeldWork {
             patience,
             () ->
                 LOG.warn(
-                    "work under {} still runs {} after it was told to stop; the release waits until"
-                        + " it ends, or until the hold is lost",
+                    "work under {} still runs {} after it was told to stop; a release waits for it,"
+                        + " unless the hold is lost",
                     hold.key(),
                     Durations.text(patience),
                     execution.stack().orElse(null)));
@@ -340,7 +340,7 @@ public final class HeldWork {
     }
   }
 
-  private boolean isStopped() {
+  boolean isStopped() {
     lock.lock();
     try {
       return state == State.STOPPED;

@@ -129,6 +129,11 @@ public class OwnedKey extends AbstractHold {
     return work.stopOthers();
   }
 
+  /** See {@link WorkGroup#isCallerStopped}. */
+  protected final boolean isCallerStopped() {
+    return work.isCallerStopped();
+  }
+
   /** Sets a short action for a release that stops waiting for work, because the key is lost. */
   public final void onWorkAbandoned(Runnable action) {
     whenWorkAbandoned = action;

@@ -74,6 +74,11 @@ public final class WorkGroup {
     }
   }
 
+  /** Whether the calling thread runs work of this group that was told to stop. */
+  boolean isCallerStopped() {
+    return snapshot().stream().anyMatch(work -> work.isCaller() && work.isStopped());
+  }
+
   /**
    * Reports that the key no longer excludes others, or is taken away: by a loss, a forced release
    * or a time limit of the user. A release then waits for the work only for its patience.
