@@ -6,6 +6,7 @@ import com.google.common.collect.Multiset;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.Context;
@@ -17,6 +18,7 @@ import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.sync.DoubleBarrier;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -122,14 +124,19 @@ public final class CoordinatedDoubleBarrier {
   }
 
   /**
-   * Enters, and waits until all members have entered, also across lost sessions. A timeout or an
-   * interrupt reverts the entry. Call {@link #leave} on this same object in a {@code finally}
-   * block, or use {@link #run}: until then, this member counts in every round.
+   * Enters, and waits until all members have entered, also across lost sessions. Call {@link
+   * #leave} on this same object in a {@code finally} block, or use {@link #run}: until then, this
+   * member counts in every round.
+   *
+   * <p>All members whose sessions live enter, or none. After a timeout or an interrupt, this member
+   * withdraws and throws, unless the cluster answers that all have entered. It then enters too, and
+   * keeps its interrupt. In an outage, it waits for that answer until its session ends.
    *
    * <p>If a {@link #leave} of this coordinator has ended before all members had left this barrier,
    * this call first waits for those members. That wait counts towards the timeout.
    *
    * @throws IllegalStateException if this object has entered before and has not left
+   * @throws HoldLostException if the key of this member was deleted while it waited
    */
   public void enter(Duration timeout) throws InterruptedException, TimeoutException {
     Deadline deadline = context.deadline(timeout).withAttempt();
@@ -148,13 +155,47 @@ public final class CoordinatedDoubleBarrier {
                     context.names().sampleOthers(name, NameUse.DOUBLE_BARRIER);
                     unfinished.await(name, session, deadline);
                     Round round = new Round(session, name, members);
-                    context.waits().await(round.enter(null), deadline);
+                    awaitEntry(round, deadline);
                     return new Inside(round, session, countInside(session));
                   });
     } catch (TimeoutException e) {
       throw late("entered", timeout, unfinished.contains(name) ? STRAGGLERS : "");
     } finally {
       state.set(next);
+    }
+  }
+
+  private void awaitEntry(Round round, Deadline deadline)
+      throws InterruptedException, TimeoutException {
+    CompletableFuture<Void> entered = round.enter(null);
+    try {
+      context.waits().await(ParkingFuture.following(entered), deadline); // Cancels only the copy.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      if (withdraw(round, entered)) {
+        Thread.interrupted();
+        throw e;
+      }
+    } catch (TimeoutException e) {
+      if (withdraw(round, entered)) {
+        throw e;
+      }
+    } catch (RuntimeException | Error e) {
+      if (entered.cancel(true) || round.hasFailed()) {
+        throw e;
+      }
+    }
+  }
+
+  /** Returns false if it is too late, because all members have entered. */
+  private boolean withdraw(Round round, CompletableFuture<Void> entered)
+      throws InterruptedException {
+    round.withdraw(new TimeoutException());
+    try {
+      context.waits().await(entered, Deadline.never(context.client()).uninterruptible());
+      return false;
+    } catch (TimeoutException | SessionExpiredException e) {
+      return true;
     }
   }
 
@@ -198,7 +239,7 @@ public final class CoordinatedDoubleBarrier {
     CompletableFuture<Void> left = inside.round().leave();
     try {
       if (waitsForOthers) {
-        awaitOthers(left, inside.session(), deadline);
+        awaitOthers(left, inside, deadline);
       } else {
         left.cancel(false); // The key is still deleted.
       }
@@ -213,8 +254,9 @@ public final class CoordinatedDoubleBarrier {
   }
 
   /** Waits also after a loss, so that the next round does not begin while others still work. */
-  private void awaitOthers(CompletableFuture<Void> left, Session session, Deadline deadline)
+  private void awaitOthers(CompletableFuture<Void> left, Inside inside, Deadline deadline)
       throws InterruptedException, TimeoutException {
+    Session session = inside.session();
     try {
       context.waits().await(left, deadline);
     } catch (TimeoutException | EtcdException e) {
@@ -225,7 +267,7 @@ public final class CoordinatedDoubleBarrier {
       }
       throw e;
     }
-    if (isLost(session) || isLeaseGone(session, deadline)) {
+    if (isLost(session) || (!inside.round().hasKeptKey() && isLeaseGone(session, deadline))) {
       throw lost();
     }
   }

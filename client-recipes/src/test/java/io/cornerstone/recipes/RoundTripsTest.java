@@ -8,6 +8,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.stm.Stm;
 import io.cornerstone.client.stm.StmKey;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.lock.ReadWriteLock;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,6 +164,24 @@ class RoundTripsTest {
         });
   }
 
+  /** Three trips write the mark, one confirms the waiter's key, and one leaves. */
+  @ParameterizedTest
+  @CsvSource({"1, 4", "3, 5", "8, 5", "50, 6"})
+  void aRoundOfADoubleBarrier(int members, int trips) {
+    Simulation.run(
+        1,
+        world -> {
+          Stage stage = new Stage(world);
+          for (int i = 0; i < members; i++) {
+            Client client = stage.connect("member-" + i);
+            CoordinatedDoubleBarrier step = Coordinator.of(client).doubleBarrier("step", members);
+            Environment.of(client).startThread("member", () -> stage.runRounds(step));
+          }
+
+          stage.assertTrips(trips, (s, n) -> s.awaitTurns(members));
+        });
+  }
+
   private static final class Stage {
     final World world;
     final SimulatedCluster cluster;
@@ -195,6 +215,17 @@ class RoundTripsTest {
                     return hold.release();
                   })
               .thenRun(() -> takeTurns(acquire));
+    }
+
+    void runRounds(CoordinatedDoubleBarrier step) {
+      try {
+        for (int i = 0; i < REPEATS; i++) {
+          step.run(WAIT, () -> {});
+          turns++;
+        }
+      } catch (InterruptedException | TimeoutException e) {
+        throw new AssertionError(e);
+      }
     }
 
     /** Lets a second pass, which does not count for the call. */

@@ -51,8 +51,13 @@ public final class DoubleBarrier {
 
   /**
    * Enters the barrier. Completes when all members have entered. Fails with {@link
-   * io.cornerstone.recipes.session.SessionExpiredException} when the session has ended. Cancelling
-   * the future, or a timeout on it, reverts the entry.
+   * io.cornerstone.recipes.session.SessionExpiredException} when the session has ended, and with
+   * {@link io.cornerstone.recipes.HoldLostException} if the key of this member was deleted.
+   *
+   * <p>To limit the wait, call {@code orTimeout} on the returned future. When the time is over,
+   * this member withdraws, and the future fails, unless the cluster answers that all have entered.
+   * So all members whose sessions live enter, or none. Cancelling the future reverts the entry
+   * without waiting for that answer, so the others may enter without this member.
    *
    * @throws IllegalStateException if this object has entered before and has not left
    */

@@ -19,6 +19,7 @@ import io.cornerstone.testkit.cluster.TestClusterConfig;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -248,9 +249,9 @@ class SyncIT {
 
       answer.complete(null);
 
-      await(() -> tapped.calls.contains("get")); // It has entered and looks for the others.
-      assertThat(tapped.calls).containsSubsequence("commit", "delete", "commit", "get");
-      assertThat(keys(client, "retaken/")).isEqualTo(1);
+      // The first entry, its deletion and the second entry.
+      await(() -> Collections.frequency(tapped.calls, "commit") == 3);
+      await(() -> keys(client, "retaken/") == 1);
       assertThat(entered).isNotDone();
       get(new DoubleBarrier(session, "retaken", 2).enter());
       get(entered);

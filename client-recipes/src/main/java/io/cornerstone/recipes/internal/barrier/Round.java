@@ -1,31 +1,23 @@
 package io.cornerstone.recipes.internal.barrier;
 
-import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.kv.GetOptions;
-import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.client.txn.Compare;
-import io.cornerstone.client.txn.Op;
-import io.cornerstone.client.txn.Relation;
-import io.cornerstone.client.txn.Txn;
-import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
-import io.cornerstone.recipes.internal.contention.ContenderKey;
-import io.cornerstone.recipes.internal.contention.Contenders;
-import io.cornerstone.recipes.internal.contention.RefusedDeletion;
-import io.cornerstone.recipes.internal.layout.ContenderNames;
-import io.cornerstone.recipes.internal.layout.KeyParts;
-import io.cornerstone.recipes.internal.layout.RecipeKind;
-import io.cornerstone.recipes.internal.layout.Subject;
+import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.barrier.MemberKey.Complete;
+import io.cornerstone.recipes.internal.barrier.MemberKey.Departure;
+import io.cornerstone.recipes.internal.barrier.MemberKey.Inside;
+import io.cornerstone.recipes.internal.barrier.MemberKey.Outside;
+import io.cornerstone.recipes.internal.barrier.MemberKey.Standing;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
-import io.cornerstone.recipes.internal.watch.RangeFollower;
+import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.session.Session;
-import java.util.List;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,37 +27,37 @@ import org.jspecify.annotations.Nullable;
  * <p>A member enters by creating its key, and counts the other keys in the same request. Only a
  * member that may be the last one then reads them. If all members are there, it writes a key that
  * is called the <i>mark</i>, for which the others wait. They could not wait for a number of keys,
- * since a fast member may leave before a slow one has seen that number. A mark that is older than a
- * member's key is left over from an earlier round, and does not count.
+ * since a fast member may leave before a slow one has seen that number. A member that gives up must
+ * ask the cluster whether the mark came first; see {@link MemberKey}.
  *
- * <p>With three members, the first two count fewer than two other keys, and wait. The third counts
- * two, reads the keys and writes the mark. To leave, each member deletes its key, waits for the
- * {@link Stragglers}, and then deletes the mark of this round if that still exists.
+ * <p>To leave, each member deletes its key. The last one also deletes the mark, for which the
+ * others wait again. They also follow the {@link Stragglers}, since the last one may die.
  *
  * <pre>
- * ENTERING            the request for the key has ended  GATHERING
- * GATHERING           the mark is stored                 INSIDE
- * GATHERING, INSIDE   the entry fails, or is cancelled   REVERTING
- * GATHERING, INSIDE   leave                              LEAVING
+ * CREATING                the request for the key has ended        GATHERING
+ * GATHERING               a timeout, an interrupt or a refusal     WITHDRAWING
+ * GATHERING, WITHDRAWING  the key and the mark exist               INSIDE
+ * all but CREATING        the entry has failed, or was cancelled   OUTSIDE
+ *                         leave                                    OUTSIDE
  * </pre>
  */
 public final class Round {
   private enum State {
-    ENTERING,
+    CREATING,
     GATHERING,
+    WITHDRAWING,
     INSIDE,
-    REVERTING,
-    LEAVING
+    OUTSIDE
   }
 
   private final Session session;
   private final Client client;
-  private final Bytes prefix;
-  private final Bytes mark;
+  private final String name;
   private final int members;
-  private final ContenderKey place;
+  private final MemberKey key;
   private final SerialExecutor steps;
-  private final CompletableFuture<Void> entered = new ParkingFuture<>();
+  private final MarkWatch markWatch;
+  private final CompletableFuture<Void> entered = new Entered();
   private final CompletableFuture<Void> left = new ParkingFuture<>();
 
   /**
@@ -74,30 +66,41 @@ public final class Round {
    */
   private final CompletableFuture<Void> reverted = new ParkingFuture<>();
 
-  private State state = State.ENTERING;
+  private State state = State.CREATING;
 
   /** Whether {@link #leave} was called. The key is deleted as soon as no request can create it. */
   private boolean mustLeave;
 
-  /** The create revision of this member's key. */
-  private long createdAt;
+  /** Why this member gives up; null while it does not. */
+  private volatile @Nullable Throwable withdrawal;
 
   private long markedAt; // The revision of the mark that says that all have entered.
-  private Registration markWait = () -> {};
+  private volatile boolean hasKeptKey;
+  private Registration sessionEnd = () -> {};
+
+  /** The JDK's timeout would fail the entry although the other members may have entered. */
+  private final class Entered extends ParkingFuture<Void> {
+    @Override
+    public CompletableFuture<Void> orTimeout(long timeout, TimeUnit unit) {
+      Duration limit = Duration.ofNanos(Math.max(0, unit.toNanos(timeout)));
+      Timeouts.limit(client, this, limit, () -> withdraw(new TimeoutException()));
+      return this;
+    }
+  }
 
   public Round(Session session, String name, int members) {
     this.session = session;
     this.client = session.client();
-    this.prefix = Bytes.of(name + "/");
-    this.mark = prefix.concat(Bytes.of(KeyParts.COMPLETE));
+    this.name = name;
     this.members = members;
-    this.place = new ContenderKey(session, prefix, new Subject(RecipeKind.DOUBLE_BARRIER, name));
+    this.key = new MemberKey(session, name);
     this.steps = new SerialExecutor(Environment.of(client));
+    this.markWatch = new MarkWatch(client, key.mark(), steps);
   }
 
   /** Frees the name of the key, for a round that is never entered. */
   public void discard() {
-    place.abandon();
+    key.discard();
   }
 
   public boolean hasFailed() {
@@ -107,6 +110,11 @@ public final class Round {
   /** The revision of the mark of this round. Call it only after the entry has succeeded. */
   public long markedAt() {
     return markedAt;
+  }
+
+  /** Whether {@link #leave} has found the key, which proves that the session had not ended. */
+  public boolean hasKeptKey() {
+    return hasKeptKey;
   }
 
   /** Has no effect if all have entered. */
@@ -120,9 +128,8 @@ public final class Round {
    * @param earlier a round of this member that has failed, and whose key goes first
    */
   public CompletableFuture<Void> enter(@Nullable Round earlier) {
-    Registration sessionEnd =
-        session.onEnded(last -> entered.completeExceptionally(session.expired()));
-    steps.whenDone(entered, () -> entryEnded(sessionEnd));
+    sessionEnd = session.onEnded(last -> sessionEnded());
+    steps.whenDone(entered, this::deleteKeyIfDue);
     if (earlier == null) {
       steps.execute(this::createKey);
     } else {
@@ -131,120 +138,140 @@ public final class Round {
     return entered;
   }
 
-  private void createKey() {
-    if (entered.isDone()) {
-      requestEnded();
-      return;
-    }
-    Op count = Op.get(ContenderNames.range(prefix), GetOptions.DEFAULT.withCountOnly());
-    steps.whenDone(
-        place.enter(List.of(count), failure -> entered.isDone()),
-        this::created,
-        failure -> {
-          failEntry(failure);
-          requestEnded();
+  private void sessionEnded() {
+    entered.completeExceptionally(session.expired());
+    steps.execute(
+        () -> {
+          if (!mustLeave) { // The user need not leave after the loss.
+            markWatch.stop();
+          }
         });
   }
 
   /**
-   * Runs when the request that creates the key has ended. Only now may the key be deleted, since
-   * the request could otherwise create it afterwards.
+   * Gives up the entry, which then fails for this reason. If the round already has its mark, the
+   * entry succeeds instead. Either needs an answer of the cluster, or the end of the session.
    */
-  private void requestEnded() {
-    state = State.GATHERING;
-    revertIfFailed();
-    if (mustLeave) {
-      removeKey();
-    }
+  public void withdraw(Throwable reason) {
+    steps.execute(
+        () -> {
+          if (withdrawal == null) {
+            withdrawal = reason;
+            sendWithdrawal(reason);
+          }
+        });
   }
 
-  private void entryEnded(Registration sessionEnd) {
-    sessionEnd.close();
-    markWait.close();
-    revertIfFailed();
-  }
-
-  private void revertIfFailed() {
-    if (hasFailed() && (state == State.GATHERING || state == State.INSIDE)) {
-      state = State.REVERTING;
-      steps.whenDone(deleteKey(), () -> reverted.complete(null));
-    }
-  }
-
-  private void created(TxnResult entry) {
-    requestEnded();
-    if (entered.isDone()) {
+  private void sendWithdrawal(Throwable reason) {
+    if (!isGathering()) {
       return;
     }
-    createdAt = ContenderKey.createRevision(entry);
-    if (entry.succeeded() && entry.get(0).count() + 1 < members) {
-      awaitMark();
+    state = State.WITHDRAWING;
+    steps.whenDone(
+        key.withdraw(),
+        standing -> {
+          if (standing instanceof Inside inside && state == State.WITHDRAWING) {
+            admit(inside);
+          } else {
+            failEntry(reason);
+          }
+        },
+        refusal -> failEntry(reason));
+  }
+
+  private boolean isUnwanted() {
+    return entered.isDone() || withdrawal != null;
+  }
+
+  private void createKey() {
+    if (isUnwanted()) {
+      notCreated(withdrawal);
+      return;
+    }
+    steps.whenDone(key.create(members, this::isUnwanted), this::created, this::notCreated);
+    if (members > 1) {
+      markWatch.start();
+    }
+  }
+
+  private void notCreated(@Nullable Throwable failure) {
+    state = State.WITHDRAWING;
+    Throwable reason = withdrawal != null ? withdrawal : failure;
+    if (reason != null) {
+      failEntry(reason);
+    }
+    deleteKeyIfDue();
+  }
+
+  private void created(boolean mayBeLast) {
+    state = State.GATHERING;
+    Throwable reason = withdrawal;
+    if (entered.isDone()) {
+      deleteKeyIfDue();
+    } else if (reason != null) {
+      sendWithdrawal(reason);
     } else {
+      proceed(mayBeLast ? Outside.COUNT_AGAIN : Outside.TOO_FEW);
+    }
+  }
+
+  private void proceed(Standing standing) {
+    if (standing instanceof Inside inside) {
+      admit(inside);
+    } else if (standing instanceof Complete count) {
+      whileGathering(key.putMark(count), this::proceed);
+    } else if (standing == Outside.COUNT_AGAIN) {
+      whileGathering(key.count(members), this::proceed);
+    } else if (standing == Outside.TOO_FEW) {
+      long createdAt = key.createdAt();
       whileGathering(
-          Retry.untilAnswered(
-              client,
-              () -> Contenders.read(client, prefix, KeyValue::key),
-              failure -> entered.isDone()),
-          this::counted);
-    }
-  }
-
-  private void counted(List<Bytes> all) {
-    if (all.size() >= members) {
-      putMark();
+          markWatch.await(createdAt, mark -> mark > createdAt),
+          mark -> whileGathering(key.confirm(mark), this::proceed));
     } else {
-      awaitMark();
+      failWithoutKey();
     }
   }
 
-  private void awaitMark() {
-    long entry = createdAt;
-    CompletableFuture<Void> seen =
-        RangeFollower.await(
-            client,
-            KeyRange.single(mark),
-            keys -> keys.values().stream().anyMatch(kv -> kv.modRevision() > entry));
-    markWait = () -> seen.cancel(false);
-    whileGathering(seen, done -> putMark());
-  }
-
-  /**
-   * Writes the mark, unless this member's key is gone or the mark of this round exists. In those
-   * cases it reads the stored mark to learn its revision. The entry completes either way, even if
-   * the key is gone and no member has written the mark of this round.
-   */
-  private void putMark() {
-    Txn put =
-        client
-            .txn()
-            .when(
-                Compare.createRevision(place.key(), Relation.EQUAL, createdAt),
-                Compare.modRevision(mark, Relation.LESS, createdAt))
-            .then(Op.put(mark, Bytes.EMPTY))
-            .otherwise(Op.get(mark));
-    whileGathering(send(put), this::marked);
-  }
-
-  private void marked(TxnResult put) {
+  private void admit(Inside inside) {
     state = State.INSIDE;
-    markedAt =
-        put.succeeded() ? put.revision() : put.get(0).first().map(KeyValue::modRevision).orElse(0L);
+    markedAt = inside.markedAt();
     steps.deliver(() -> entered.complete(null));
+  }
+
+  /** Asks for the lease, because the session learns of a revocation only with its next renewal. */
+  private void failWithoutKey() {
+    whileGathering(
+        Retry.untilAnswered(
+            client, () -> client.leases().timeToLive(session.leaseId()), e -> isUnwanted()),
+        lease -> {
+          if (lease.remaining().isEmpty()) {
+            steps.deliver(session::leaseIsGone);
+          } else {
+            String message = "the key of this member was deleted while it entered double barrier ";
+            withdraw(new HoldLostException(message + name, false));
+          }
+        });
+  }
+
+  private boolean isGathering() {
+    return state == State.GATHERING && !entered.isDone();
   }
 
   private <T> void whileGathering(CompletableFuture<T> response, Consumer<T> next) {
     steps.whenDone(
         response,
         value -> {
-          if (!entered.isDone()) {
+          if (isGathering()) {
             next.accept(value);
           }
         },
-        this::failEntry);
+        this::withdraw);
   }
 
+  /** The end of the session also ends the attempts of a request, whose failure is not the cause. */
   private void failEntry(Throwable failure) {
-    steps.deliver(() -> entered.completeExceptionally(failure));
+    Throwable cause = session.state().isFinal() ? session.expired() : failure;
+    steps.deliver(() -> entered.completeExceptionally(cause));
   }
 
   /** Completes when all have left. Call it once, after an entry that has not failed. */
@@ -252,54 +279,58 @@ public final class Round {
     steps.execute(
         () -> {
           mustLeave = true;
-          // The state is still ENTERING only if the user has completed the entry's future.
-          if (state != State.ENTERING) {
-            removeKey();
-          }
+          deleteKeyIfDue();
         });
     return left;
   }
 
-  private void removeKey() {
-    state = State.LEAVING;
-    steps.whenDone(deleteKey(), existed -> awaitStragglers(), this::failLeave);
+  /** Waits for the end of the request for the key, which could otherwise create it afterwards. */
+  private void deleteKeyIfDue() {
+    if (state == State.CREATING || state == State.OUTSIDE) {
+      return;
+    }
+    if (hasFailed()) {
+      state = State.OUTSIDE;
+      stopWatching();
+      steps.whenDone(key.leave(markedAt), () -> reverted.complete(null));
+    } else if (mustLeave) {
+      state = State.OUTSIDE;
+      steps.whenDone(left, this::stopWatching);
+      steps.whenDone(key.leave(markedAt), this::departed, this::failLeave);
+    }
   }
 
-  /**
-   * Deletes the key, and goes on trying after a refusal. A key that stayed would count as a member
-   * in all later rounds.
-   */
-  private CompletableFuture<Boolean> deleteKey() {
-    return place
-        .remove()
-        .whenComplete(
-            (existed, refusal) -> {
-              if (refusal != null) {
-                RefusedDeletion.repeat(session, place.key(), place::remove);
-              }
-            });
+  private void stopWatching() {
+    sessionEnd.close();
+    markWatch.stop();
   }
 
-  private void awaitStragglers() {
-    CompletableFuture<Void> gone = Stragglers.of(client, prefix, markedAt);
+  private void departed(Departure departure) {
+    hasKeptKey = departure != Departure.UNCONFIRMED;
+    if (departure == Departure.LAST) {
+      completeLeave();
+    } else if (!left.isDone()) {
+      awaitOthers();
+    }
+  }
+
+  private void awaitOthers() {
+    steps.whenDone(
+        markWatch.await(markedAt, mark -> mark == 0), none -> completeLeave(), this::failLeave);
+    CompletableFuture<Long> nextMark = markWatch.await(markedAt, mark -> mark > markedAt);
+    CompletableFuture<Void> gone = Stragglers.of(client, key.prefix(), markedAt, nextMark);
     steps.whenDone(left, () -> gone.cancel(false));
-    steps.whenDone(gone, done -> removeMark(), this::failLeave);
+    steps.whenDone(
+        gone,
+        done -> steps.whenDone(key.deleteMark(markedAt), any -> completeLeave(), this::failLeave),
+        this::failLeave);
   }
 
-  private void removeMark() {
-    Txn delete =
-        client
-            .txn()
-            .when(Compare.modRevision(mark, Relation.EQUAL, markedAt))
-            .then(Op.delete(mark));
-    steps.whenDone(send(delete), done -> steps.deliver(() -> left.complete(null)), this::failLeave);
+  private void completeLeave() {
+    steps.deliver(() -> left.complete(null));
   }
 
   private void failLeave(Throwable failure) {
     steps.deliver(() -> left.completeExceptionally(failure));
-  }
-
-  private CompletableFuture<TxnResult> send(Txn txn) {
-    return Retry.untilAnswered(client, txn::commit, failure -> session.state().isFinal());
   }
 }

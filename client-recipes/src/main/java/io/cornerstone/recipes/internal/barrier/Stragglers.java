@@ -39,7 +39,7 @@ public final class Stragglers {
   private final Duration pause;
   private final SerialExecutor serial;
   private final CompletableFuture<Void> gone = new ParkingFuture<>();
-  private @Nullable CompletableFuture<Void> markChange;
+  private @Nullable CompletableFuture<?> markChange;
   private @Nullable CompletableFuture<Void> departure;
   private boolean hasMarkChanged;
   private long markedAt; // Members that entered after this revision belong to the next round.
@@ -52,10 +52,20 @@ public final class Stragglers {
     this.serial = new SerialExecutor(Environment.of(client));
   }
 
-  /** Completes when all have left. Cancelling the future ends the wait. */
-  static CompletableFuture<Void> of(Client client, Bytes prefix, long markedAt) {
+  /**
+   * Completes when all have left. Cancelling the future ends the wait.
+   *
+   * @param nextMark completes when another round replaces the mark. The caller watches the mark,
+   *     and reacts to its deletion itself.
+   */
+  static CompletableFuture<Void> of(
+      Client client, Bytes prefix, long markedAt, CompletableFuture<?> nextMark) {
     Stragglers stragglers = new Stragglers(client, prefix, PAUSE);
-    stragglers.serial.execute(() -> stragglers.start(markedAt));
+    stragglers.serial.execute(
+        () -> {
+          stragglers.start(markedAt);
+          stragglers.findAfter(nextMark);
+        });
     return stragglers.gone;
   }
 
@@ -131,15 +141,19 @@ public final class Stragglers {
         done -> serial.schedule(hasMarkChanged ? Duration.ZERO : pause, () -> find(PAGE_FIRST)),
         this::fail);
     if (markChange == null) {
-      markChange = changeOf(mark, markedAt);
-      serial.whenDone(
-          markChange,
-          done -> {
-            hasMarkChanged = true;
-            find(PAGE_FIRST);
-          },
-          this::fail);
+      findAfter(changeOf(mark, markedAt));
     }
+  }
+
+  private void findAfter(CompletableFuture<?> changeOfMark) {
+    markChange = changeOfMark;
+    serial.whenDone(
+        changeOfMark,
+        done -> {
+          hasMarkChanged = true;
+          find(PAGE_FIRST);
+        },
+        this::fail);
   }
 
   private CompletableFuture<Void> changeOf(Bytes key, long modRevision) {
@@ -160,7 +174,7 @@ public final class Stragglers {
     cancel(departure);
   }
 
-  private static void cancel(@Nullable CompletableFuture<Void> wait) {
+  private static void cancel(@Nullable CompletableFuture<?> wait) {
     if (wait != null) {
       wait.cancel(false);
     }

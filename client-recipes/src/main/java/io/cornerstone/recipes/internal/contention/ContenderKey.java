@@ -150,6 +150,16 @@ public final class ContenderKey {
     return enter(List.of(this), before, shouldAbort, client.callbackExecutor());
   }
 
+  /** As {@link #enter(List, Predicate)}, but a request has no effect while another key exists. */
+  public CompletableFuture<TxnResult> enterUnless(
+      Bytes other, List<Op> before, Predicate<Throwable> shouldAbort) {
+    List<ContenderKey> keys = List.of(this);
+    Txn entry = entryOf(keys, before).when(Compare.missing(other));
+    Executor answers = client.callbackExecutor();
+    return withNotes(
+        keys, entry, before.size(), txn -> send(keys, txn, result -> true, shouldAbort, answers));
+  }
+
   /**
    * As {@link #enter(List, Predicate)}, for several keys at one revision: all or none.
    *
@@ -160,6 +170,14 @@ public final class ContenderKey {
       List<Op> before,
       Predicate<Throwable> shouldAbort,
       Executor answers) {
+    return withNotes(
+        keys,
+        entryOf(keys, before),
+        before.size(),
+        txn -> send(keys, txn, result -> true, shouldAbort, answers));
+  }
+
+  private static Txn entryOf(List<ContenderKey> keys, List<Op> before) {
     List<Compare> missing = new ArrayList<>();
     List<Op> then = new ArrayList<>(before);
     List<Op> gets = new ArrayList<>();
@@ -168,9 +186,7 @@ public final class ContenderKey {
       then.add(own.put());
       gets.add(Op.get(own.key));
     }
-    Txn entry = keys.get(0).client.txn().when(missing).then(then).otherwise(gets);
-    return withNotes(
-        keys, entry, before.size(), txn -> send(keys, txn, result -> true, shouldAbort, answers));
+    return keys.get(0).client.txn().when(missing).then(then).otherwise(gets);
   }
 
   /**
@@ -408,8 +424,16 @@ public final class ContenderKey {
         });
   }
 
+  /**
+   * Records that a transaction of the caller has run the {@link #deletions}. It must compare the
+   * create revision, since the session reuses the name.
+   */
+  public void deletedByCaller() {
+    steps.execute(() -> gone(new ParkingFuture<>(), true));
+  }
+
   /** Leaves out a note that did not fit into the entry, so that all deletions fit as well. */
-  private List<Op> deletions() {
+  public List<Op> deletions() {
     return note.filter(Describer.Draft::mayExist)
         .map(written -> List.<Op>of(Op.delete(key), written.delete()))
         .orElse(List.of(Op.delete(key)));

@@ -40,9 +40,18 @@ public final class Contenders {
     return client
         .kv()
         .get(ContenderNames.range(prefix), FIRST_PAGE)
-        .thenCompose(
-            page ->
-                page.more() ? readMany(client, prefix) : ParkingFuture.completedFuture(page.kvs()))
+        .thenCompose(page -> readRest(client, prefix, page, view));
+  }
+
+  /** The first request of {@link #read}, as a part of a transaction. */
+  public static Op firstPage(Bytes prefix) {
+    return Op.get(ContenderNames.range(prefix), FIRST_PAGE);
+  }
+
+  /** Continues {@link #read} with the result of {@link #firstPage}. */
+  public static <T> CompletableFuture<List<T>> readRest(
+      Client client, Bytes prefix, GetResult page, Function<KeyValue, T> view) {
+    return (page.more() ? readMany(client, prefix) : ParkingFuture.completedFuture(page.kvs()))
         .thenApply(keys -> inOrder(prefix, keys).map(view).toList());
   }
 

@@ -19,8 +19,10 @@ public final class KeyParts {
   /** The value of a semaphore's contender, before the number, a space and the name. */
   public static final Bytes PERMITS = Bytes.of("permits=");
 
-  /** Under the name of a double barrier. */
+  // Under the name of a double barrier. The last one precedes the suffix of a member.
   public static final String COMPLETE = "complete";
+  public static final String TALLY = "tally";
+  public static final String LEFT = "left-";
 
   /** Under the name of a periodic job. */
   public static final String DUE = "due";
