@@ -29,8 +29,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -86,25 +86,19 @@ class RealEtcdBehindProxyIT extends BehindProxyContract {
   }
 
   @Test
-  void withAccessControlASessionIsRenewedOrRefused() {
+  void withAccessControlASessionIsRefusedOnlyIfTheProxyDoesNotRenew() throws Exception {
     start(member().withAccessControl());
-    Client client =
-        closing(
-            Client.connect(
-                config()
-                    .withCredentials(TestClusterConfig.ROOT)
-                    .withCallTimeout(Duration.ofSeconds(10))));
+    Client client = closing(Client.connect(config().withCredentials(TestClusterConfig.ROOT)));
+    LeaseId lease = get(client.leases().grant(answeredTtl())).id();
+    var renewal = client.leases().withTimeout(Proxies.PATIENCE).keepAliveOnce(lease);
 
-    Session session;
-    try {
-      session = Session.open(client).join();
-    } catch (CompletionException refusal) {
-      assertThat(refusal).hasMessageContaining("gRPC proxy does not renew");
-      return;
+    CompletableFuture<Session> opening = Session.open(client);
+
+    if (renewal.join().ttl().equals(Optional.of(answeredTtl()))) {
+      assertThat(closing(opening.join()).isAlive()).isTrue();
+    } else {
+      assertThatThrownBy(opening::join).hasMessageContaining("gRPC proxy does not renew");
     }
-    // The answer can take a third of the TTL; see answeredTtl.
-    var renewed = client.leases().withTimeout(Proxies.PATIENCE).keepAliveOnce(session.leaseId());
-    assertThat(renewed.join().ttl()).contains(Session.TTL_DEFAULT);
   }
 
   @Test
