@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Work runs on the calling thread. It is interrupted before the hold becomes unsafe, and the
- * call then throws {@link HoldLostException}. If closing interrupts it, the call throws {@link
+ * call then throws {@link HoldLostException}. It also does if the work returns, and the release
+ * finds that the hold's key was deleted. If closing interrupts it, the call throws {@link
  * InterruptedException} even if the work returns. The hold is released however the work ends.
  */
 public class CoordinatedAccess {
@@ -185,12 +186,17 @@ public class CoordinatedAccess {
     CoordinatedHold.Computation<T, E> watched =
         same -> {
           try (run) {
-            run.begin(activity.beginRun(), hold);
+            run.begin(activity.beginRun(), acquisition.hold());
             return work.call(hold);
           }
         };
     T result;
-    Registration release = () -> lock.release(acquisition);
+    Registration release =
+        () -> {
+          if (!lock.release(acquisition)) {
+            run.noteLossAtRelease();
+          }
+        };
     Registration entered = activity.enter();
     try (release;
         entered) {

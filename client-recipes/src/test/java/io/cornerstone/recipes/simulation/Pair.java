@@ -13,6 +13,7 @@ import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.World;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
@@ -56,6 +57,18 @@ final class Pair {
 
   static Coordinator coordinator(Client client, String name) {
     return Coordinator.of(client, CoordinatorOptions.DEFAULT.withInstanceName(name));
+  }
+
+  /** One of each kind of lock, and permits. Each has names of its own. */
+  static List<CoordinatedAccess> kindsOfLock(Coordinator of) {
+    return List.of(
+        of.lock("lock"),
+        of.cohortLock("cohort"),
+        of.locks("one", "two"),
+        of.readWriteLock("read").read(),
+        of.readWriteLock("write").write(),
+        of.semaphore("permit", 1),
+        of.semaphore("permits", 3).taking(2));
   }
 
   /** Runs a step on a new thread of the coordinator's process. */

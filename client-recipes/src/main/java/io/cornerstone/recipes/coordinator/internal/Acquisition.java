@@ -7,6 +7,7 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.contention.JointHold;
+import io.cornerstone.recipes.internal.contention.LossAtRelease;
 import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -119,7 +120,7 @@ public final class Acquisition {
     CompletableFuture<ReleaseOutcome> release = startRelease();
     boolean isAnswered = Blocking.awaitCluster(release, Deadline.ofCall(context.client()));
     forgetAfter(release); // Only now: with a stage, the answer would pass the callback executor.
-    if (!isAnswered || context.lifecycle().isClosing()) {
+    if (!isAnswered || isEndedByClosing(release)) {
       return wasHeld;
     }
     try {
@@ -127,5 +128,11 @@ public final class Acquisition {
     } catch (CompletionException e) {
       throw Blocking.unchecked(e);
     }
+  }
+
+  /** Closing ends the session and the client, which says nothing about the time of the work. */
+  private boolean isEndedByClosing(CompletableFuture<ReleaseOutcome> release) {
+    return context.lifecycle().isClosing()
+        && (release.isCompletedExceptionally() || LossAtRelease.hasSessionEnded(hold));
   }
 }

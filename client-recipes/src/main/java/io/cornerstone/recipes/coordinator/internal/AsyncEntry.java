@@ -7,6 +7,7 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.contention.HeldWork;
 import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.context.Execution.Reason;
@@ -34,7 +35,7 @@ public final class AsyncEntry {
   private final ClusterLock taken;
 
   /** Gives up what this entry has taken. */
-  private final Supplier<CompletableFuture<?>> release;
+  private final Supplier<CompletableFuture<ReleaseOutcome>> release;
 
   /** Concurrent parts of the work that enter the lock again exclude each other here. */
   private final FairGate nestedGate = new FairGate(1);
@@ -73,7 +74,7 @@ public final class AsyncEntry {
       @Nullable AsyncEntry outer,
       Hold hold,
       ClusterLock taken,
-      Supplier<CompletableFuture<?>> release) {
+      Supplier<CompletableFuture<ReleaseOutcome>> release) {
     this.access = access;
     this.outer = outer;
     this.hold = hold;
@@ -110,7 +111,7 @@ public final class AsyncEntry {
       throw closed;
     }
     Registration record = access.lock().recordAtGate(hold);
-    Supplier<CompletableFuture<?>> release =
+    Supplier<CompletableFuture<ReleaseOutcome>> release =
         () -> {
           left.complete(null);
           record.close();
@@ -123,10 +124,11 @@ public final class AsyncEntry {
   }
 
   /** In an outage the release continues in the background. */
-  private static CompletableFuture<Void> answerOf(Client client, CompletableFuture<?> release) {
-    CompletableFuture<Void> answered = release.thenRun(() -> {});
+  private static CompletableFuture<ReleaseOutcome> answerOf(
+      Client client, CompletableFuture<ReleaseOutcome> release) {
+    CompletableFuture<ReleaseOutcome> answered = release.copy();
     if (!answered.isDone()) {
-      Timeouts.complete(client, answered, null, client.config().callTimeout());
+      Timeouts.complete(client, answered, ReleaseOutcome.RELEASED, client.config().callTimeout());
     }
     return answered;
   }
@@ -140,7 +142,7 @@ public final class AsyncEntry {
         taken,
         () -> {
           turn.close();
-          return ParkingFuture.completedFuture(null);
+          return ParkingFuture.completedFuture(ReleaseOutcome.RELEASED);
         });
   }
 
@@ -252,13 +254,18 @@ public final class AsyncEntry {
       running.completeExceptionally(failure);
     }
     return watched
-        .handle(
-            (done, thrown) -> run.objection(thrown instanceof HoldLostException ? thrown : failure))
+        .handle((done, thrown) -> thrown instanceof HoldLostException ? thrown : failure)
         .thenCompose(
-            verdict ->
+            thrown ->
                 release
                     .get()
-                    .handle((done, refusal) -> verdict.or(() -> ofRelease(refusal, failure))));
+                    .handle(
+                        (outcome, refusal) -> {
+                          if (outcome == ReleaseOutcome.ALREADY_LOST) {
+                            run.noteLossAtRelease();
+                          }
+                          return run.objection(thrown).or(() -> ofRelease(refusal, failure));
+                        }));
   }
 
   private Optional<Throwable> ofRelease(@Nullable Throwable refusal, @Nullable Throwable ofWork) {

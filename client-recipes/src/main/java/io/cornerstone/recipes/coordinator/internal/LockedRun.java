@@ -8,6 +8,7 @@ import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
+import io.cornerstone.recipes.internal.contention.LossAtRelease;
 import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.context.Execution.Reason;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -32,6 +33,11 @@ public final class LockedRun implements Registration {
   private final Slot warning = new Slot();
   private volatile @Nullable Execution execution;
 
+  /** The work's hold. It is null if the work has not begun, or has released the hold itself. */
+  private volatile @Nullable Hold held;
+
+  private volatile @Nullable HoldLostException lossAtRelease;
+
   /**
    * @param limit is the hold timeout, if there is one
    */
@@ -45,6 +51,7 @@ public final class LockedRun implements Registration {
   /** Reports that the work begins. */
   public void begin(Execution run, Hold hold) {
     execution = run;
+    held = hold;
     if (limit != null) {
       timer.start(
           limit,
@@ -87,6 +94,18 @@ public final class LockedRun implements Registration {
   public void close() {
     timer.close();
     warning.close();
+    Hold hold = held;
+    if (hold != null && !hold.isHeld()) { // If it is lost instead, its watchdog reports that.
+      held = null;
+    }
+  }
+
+  /** Reports that the release after the work has found the hold gone. */
+  public void noteLossAtRelease() {
+    Hold hold = held;
+    if (hold != null && !LossAtRelease.hasSessionEnded(hold)) {
+      lossAtRelease = LossAtRelease.failure(hold);
+    }
   }
 
   /**
@@ -97,10 +116,13 @@ public final class LockedRun implements Registration {
    */
   public Optional<Throwable> objection(@Nullable Throwable thrown) {
     Execution run = execution;
+    HoldLostException lost = lossAtRelease;
     if (thrown instanceof HoldLostException) {
       return Optional.of(thrown);
     } else if (run == null || !run.isStopped()) {
-      return Optional.empty();
+      return thrown == null ? Optional.ofNullable(lost) : Optional.empty();
+    } else if (lost != null) {
+      return Optional.of(thrown == null ? lost : lost.initCause(thrown));
     } else if (run.has(Reason.TIMEOUT)) {
       Throwable late = new HoldTimeoutException(describe());
       return Optional.of(thrown == null ? late : late.initCause(thrown));

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.util.concurrent.CompletableFuture;
@@ -73,24 +72,14 @@ public final class ScopedCall {
                             complete(result, value, failure != null ? failure : ofRelease)));
   }
 
-  /** The work can end before a watcher reports the loss. Then only the release finds it. */
   private static CompletableFuture<Void> release(Hold hold) {
     return hold.release()
         .thenAccept(
             outcome -> {
-              if (outcome == ReleaseOutcome.ALREADY_LOST && !hasSessionEnded(hold)) {
-                throw new HoldLostException("the hold was lost before its release: " + hold.key());
+              if (outcome == ReleaseOutcome.ALREADY_LOST && !LossAtRelease.hasSessionEnded(hold)) {
+                throw LossAtRelease.failure(hold);
               }
             });
-  }
-
-  /**
-   * The hold was certain until the end of the work, so a session that has ended since then does not
-   * fail the work. Only the caller's session counts: each release of a lock with a delay after loss
-   * ends the session of its second key.
-   */
-  private static boolean hasSessionEnded(Hold hold) {
-    return hold instanceof AbstractHold own && own.groups().get(0).session().state().isFinal();
   }
 
   private static <T> void complete(
