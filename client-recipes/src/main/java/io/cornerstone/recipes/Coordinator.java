@@ -60,8 +60,9 @@ import java.util.function.Consumer;
  *
  * <p>Locks, elections, periodic jobs, groups and services keep their keys directly under their
  * names, so each kind needs its own name. While a name is in use for one kind, a use for another
- * throws {@link IllegalStateException}. Queues, timers, partitions, rate limiters and {@link #once}
- * can share a name with all of them, and a scheduled job with all but a periodic job.
+ * throws {@link IllegalStateException}. The same holds for a lock and a read-write lock, which
+ * would not exclude each other. Queues, timers, partitions, rate limiters and {@link #once} can
+ * share a name with all of them, and a scheduled job with all but a periodic job.
  */
 public final class Coordinator implements AutoCloseable {
   private final Context context;

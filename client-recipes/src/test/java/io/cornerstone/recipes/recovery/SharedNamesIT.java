@@ -9,8 +9,10 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedEntry;
 import io.cornerstone.recipes.CoordinatedQueue;
+import io.cornerstone.recipes.CoordinatedReadWriteLock;
 import io.cornerstone.recipes.CoordinatedService;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
@@ -203,11 +205,25 @@ class SharedNamesIT {
   }
 
   @Test
-  void aLockAndAReadWriteLockStillWorkAndWarnOnce() throws Exception {
-    for (int i = 0; i < 2; i++) {
-      anna.lock("stock")
-          .run(WAIT, hold -> anna.readWriteLock("stock").write().run(WAIT, other -> {}));
+  void oneCoordinatorRefusesALockBesideAReadWriteLock() throws Exception {
+    CoordinatedReadWriteLock sides = anna.readWriteLock("stock");
+    for (CoordinatedAccess lock :
+        List.of(anna.lock("stock"), anna.cohortLock("stock"), anna.locks("stock", "other"))) {
+      for (CoordinatedAccess side : List.of(sides.write(), sides.read())) {
+        lock.run(WAIT, hold -> assertIsRefused(side));
+        side.run(WAIT, hold -> assertIsRefused(lock));
+      }
     }
+  }
+
+  private static void assertIsRefused(CoordinatedAccess access) {
+    assertThat(catchThrowable(() -> access.run(WAIT, hold -> {})))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContainingAll("the name stock", "use one kind of lock");
+  }
+
+  @Test
+  void aLockBesideAReadWriteLockOfAnotherProcessWarns() throws Exception {
     anna.readWriteLock("price")
         .write()
         .run(
@@ -220,7 +236,7 @@ class SharedNamesIT {
                             awaitLine(
                                 "the name price is used for a lock, and by anna for a read-write lock")));
 
-    assertThat(log.lines("the name stock"))
+    assertThat(log.lines("the name price is used for a lock"))
         .singleElement()
         .asString()
         .contains("do not exclude each other");

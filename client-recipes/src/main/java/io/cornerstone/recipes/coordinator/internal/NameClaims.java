@@ -93,7 +93,7 @@ public final class NameClaims {
         claims.computeIfAbsent(name, free -> EnumMultiset.create(NameUse.class));
     List<NameUse> others = List.copyOf(uses.elementSet());
     for (NameUse other : others) {
-      if (use.relationTo(other) == Relation.CONFLICT) {
+      if (use.relationTo(other).isRefused()) {
         throw new IllegalStateException(describe(name, use, other, "this instance"));
       }
     }

@@ -43,6 +43,11 @@ public enum NameUse {
     Relation(String problem) {
       this.problem = problem;
     }
+
+    /** Whether a coordinator refuses the second use while it has the first. */
+    boolean isRefused() {
+      return this == NOT_EXCLUSIVE || this == CONFLICT;
+    }
   }
 
   private final String title;
