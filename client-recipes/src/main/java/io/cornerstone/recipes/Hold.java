@@ -96,9 +96,9 @@ public interface Hold extends Guard, AutoCloseable {
   Registration onLost(Consumer<? super LossCause> listener);
 
   /**
-   * Calls a listener on the client's callback executor when another process asks for the release of
-   * the hold, as with {@link io.cornerstone.recipes.lock.Mutex#requestRelease}. Without a listener,
-   * the process does not notice such requests, and loses the hold when the grace period ends.
+   * Calls a listener on the client's callback executor when other code asks for the release of the
+   * hold, as with {@link io.cornerstone.recipes.lock.Mutex#requestRelease}. Without a listener, the
+   * process does not notice such requests, and loses the hold when the grace period ends.
    *
    * @return removes the listener
    */

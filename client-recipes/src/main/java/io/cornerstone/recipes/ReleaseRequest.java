@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import java.time.Duration;
 
 /**
- * A request of another process to release a {@link Hold}.
+ * A request to release a {@link Hold}.
  *
  * @param reason a text from that process
  * @param grace how long the other process waits for the release; after that, the hold is lost

@@ -133,13 +133,18 @@ public final class Election {
    */
   public CompletableFuture<Leadership> takeOver(Session session, Bytes value, Duration grace) {
     ReleaseRequest request = new ReleaseRequest("another candidate takes over", grace);
-    CompletableFuture<Leadership> elected = campaign(session, value);
-    askLeader(session, request, elected);
+    Acquirer.Request<Leadership> own =
+        this.<Leadership>candidacy(session, value, LeaderKey::won).request();
+    CompletableFuture<Leadership> elected = counted(own.hold());
+    askLeader(session, own.key(), request, elected);
     return elected;
   }
 
   private void askLeader(
-      Session session, ReleaseRequest request, CompletableFuture<Leadership> elected) {
+      Session session,
+      Bytes ownKey,
+      ReleaseRequest request,
+      CompletableFuture<Leadership> elected) {
     if (elected.isDone()) {
       return;
     }
@@ -147,21 +152,22 @@ public final class Election {
     var unused =
         Retry.untilAnswered(
                 client,
-                () -> Contenders.read(client, prefix, KeyValue::lease),
+                () -> Contenders.read(client, prefix, kv -> kv),
                 failure -> elected.isDone())
             .thenCompose(
-                leases -> {
-                  if (!leases.contains(session.leaseId())) {
+                candidates -> {
+                  if (candidates.stream().map(KeyValue::key).noneMatch(ownKey::equals)) {
                     return pause(); // The key of this candidate does not exist yet.
                   }
-                  return leases.get(0).equals(session.leaseId())
+                  KeyValue leader = candidates.get(0);
+                  return leader.key().equals(ownKey)
                       ? elected.thenApply(leadership -> true)
-                      : untilElected(ReleaseRequests.send(session, prefix, request), elected);
+                      : untilElected(ReleaseRequests.sendTo(session, leader, request), elected);
                 })
             .whenComplete(
                 (done, failure) -> {
                   if (failure == null) {
-                    askLeader(session, request, elected);
+                    askLeader(session, ownKey, request, elected);
                   } else {
                     elected.completeExceptionally(Failures.unwrap(failure));
                   }

@@ -246,7 +246,7 @@ public final class Mutex {
   /**
    * Asks the current holder to release the lock. The holder receives the request through {@link
    * Hold#onReleaseRequested}. If it does not release the lock within the grace period, it loses the
-   * lock. Does nothing if the lock is free or held by this session.
+   * lock. Does nothing if the lock is free. A holder of this session is asked like any other.
    *
    * <p>The grace period starts when the request is stored. After it, a live holder stops its work
    * and deletes its key by itself. The key of any other holder stays for one TTL of its session,

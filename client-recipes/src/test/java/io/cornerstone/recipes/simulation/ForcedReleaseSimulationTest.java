@@ -110,6 +110,42 @@ class ForcedReleaseSimulationTest {
   }
 
   @Test
+  void aHolderOfTheSameSessionIsAskedAndThenForced() {
+    run(
+        scene -> {
+          Mutex mutex = new Mutex(scene.holder, "job");
+          Hold willing = scene.acquire();
+          var unused = willing.onReleaseRequested(request -> willing.release());
+          assertThat(scene.world.await(mutex.requestRelease("test", TTL))).isTrue();
+          assertThat(willing.isHeld()).isFalse();
+
+          Hold deaf = scene.acquire();
+          assertThat(scene.world.await(mutex.requestRelease("test", GRACE))).isFalse();
+
+          assertThat(deaf.isHeld()).isFalse();
+          scene.world.advance(TTL);
+          assertThat(scene.holder.isAlive()).isTrue();
+          assertThat(scene.count("job")).isZero();
+        });
+  }
+
+  @Test
+  void aCandidateTakesOverFromTheSameSessionAndNeverAsksItself() {
+    run(
+        scene -> {
+          Election election = new Election(scene.holder.client(), "e");
+          Hold old = scene.world.await(election.campaign(scene.holder, "old"));
+
+          CompletableFuture<Leadership> next =
+              election.takeOver(scene.holder, Bytes.of("next"), GRACE);
+          scene.world.advance(TTL.multipliedBy(2));
+
+          assertThat(old.isHeld()).isFalse();
+          assertThat(next).isCompletedWithValueMatching(Hold::isHeld);
+        });
+  }
+
+  @Test
   void aHolderThatNeverAcknowledgesKeepsItsKeyForOneTtl() {
     run(
         scene -> {

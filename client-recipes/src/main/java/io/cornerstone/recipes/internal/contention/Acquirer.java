@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.contention;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
@@ -34,6 +35,19 @@ public final class Acquirer<T> implements Contention<T> {
     return contender(held -> held, null).start();
   }
 
+  /**
+   * A request that has begun.
+   *
+   * @param key stands for it in the queue, and may not exist yet
+   */
+  public record Request<T>(Bytes key, CompletableFuture<T> hold) {}
+
+  /** As {@link #acquire()}, for a caller that must tell its key from others of the session. */
+  public Request<T> request() {
+    ContenderKey key = new ContenderKey(session, rule);
+    return new Request<>(key.key(), this.<T>contender(key, held -> held, null).start());
+  }
+
   /** As {@link #acquire()}, and runs a short action when it first has to wait for others. */
   CompletableFuture<T> acquire(Runnable whenBlocked) {
     Contender<T> contender = contender(held -> held, null);
@@ -54,7 +68,11 @@ public final class Acquirer<T> implements Contention<T> {
   }
 
   private <R> Contender<R> contender(Function<T, R> whenAdmitted, @Nullable R whenBlocked) {
-    ContenderKey key = new ContenderKey(session, rule);
+    return contender(new ContenderKey(session, rule), whenAdmitted, whenBlocked);
+  }
+
+  private <R> Contender<R> contender(
+      ContenderKey key, Function<T, R> whenAdmitted, @Nullable R whenBlocked) {
     return new Contender<>(
         List.of(new JointAcquirer.Part(rule, key)),
         revision -> whenAdmitted.apply(hold.apply(key, revision)),

@@ -122,8 +122,8 @@ public final class ReleaseRequests {
 
   /**
    * Asks the present holder of a name to release it, and takes it away if it does not do so in
-   * time. Has no effect if there is no holder, or if this session is the holder. Transient failures
-   * are retried as long as the session lives.
+   * time. Has no effect if there is no holder. Transient failures are retried as long as the
+   * session lives.
    *
    * <p>Cancelling the returned future withdraws the request, unless the holder has seen the marker.
    *
@@ -143,8 +143,7 @@ public final class ReleaseRequests {
                 (contenders, failure) -> {
                   if (failure != null) {
                     released.completeExceptionally(failure);
-                  } else if (contenders.isEmpty()
-                      || contenders.get(0).lease().equals(session.leaseId())) {
+                  } else if (contenders.isEmpty()) {
                     released.complete(true);
                   } else if (!released.isDone()) {
                     new ReleaseRequester(session, contenders.get(0), request, released).start();
