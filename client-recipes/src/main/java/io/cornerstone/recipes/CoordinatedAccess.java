@@ -6,6 +6,7 @@ import com.google.common.base.Throwables;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.coordinator.internal.Acquisition;
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
+import io.cornerstone.recipes.coordinator.internal.AwaitedStage;
 import io.cornerstone.recipes.coordinator.internal.ClusterLock;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.DetachedHold;
@@ -16,6 +17,7 @@ import io.cornerstone.recipes.internal.thread.BlockingLock;
 import io.cornerstone.recipes.internal.work.RunningWork.Activity;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +94,14 @@ public class CoordinatedAccess {
     var unused = perform(acquisition, returningTrue(work));
   }
 
-  /** As {@link #run(Duration, CoordinatedHold.Work)}, and returns the result of the work. */
+  /**
+   * As {@link #run(Duration, CoordinatedHold.Work)}, and returns the result of the work.
+   *
+   * <p>If that result is a {@link CompletionStage}, the call blocks under the lock until the stage
+   * has completed, normally or not, and then returns it. The stage must therefore not wait for this
+   * lock. An interrupt or a hold timeout does not end that wait while the hold is safe. If the hold
+   * is lost or about to be, the stage is cancelled.
+   */
   public final <T extends @Nullable Object, E extends Exception> T call(
       Duration timeout, CoordinatedHold.Computation<T, E> work)
       throws E, InterruptedException, TimeoutException {
@@ -187,7 +196,11 @@ public class CoordinatedAccess {
         same -> {
           try (run) {
             run.begin(activity.beginRun(), acquisition.hold());
-            return work.call(hold);
+            T returned = work.call(hold);
+            if (returned instanceof CompletionStage<?> stage) {
+              AwaitedStage.await(context.client(), hold, stage);
+            }
+            return returned;
           }
         };
     T result;

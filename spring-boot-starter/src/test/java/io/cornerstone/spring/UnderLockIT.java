@@ -52,6 +52,11 @@ class UnderLockIT {
       return work.call();
     }
 
+    @UnderLock("report")
+    public <T> T locked(Callable<T> work) throws Exception {
+      return work.call();
+    }
+
     @UnderLock(value = "report", timeout = "50ms")
     public void report() {}
 
@@ -87,6 +92,23 @@ class UnderLockIT {
               }
               assertThat(client.kv().get("booked").join().kvs()).hasSize(1);
               assertThatThrownBy(CurrentHold::get).isInstanceOf(IllegalStateException.class);
+            });
+  }
+
+  @Test
+  void holdsTheLockForAFutureThatTheReturnTypeDoesNotShow(TestNamespace keys) {
+    accounts(keys)
+        .run(
+            context -> {
+              Accounts accounts = context.getBean(Accounts.class);
+              CompletableFuture<Boolean> isHeld =
+                  accounts.locked(
+                      () ->
+                          CompletableFuture.supplyAsync(
+                              CurrentHold.get()::isHeld,
+                              CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)));
+
+              assertThat(isHeld).isCompletedWithValue(true);
             });
   }
 

@@ -206,13 +206,13 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
     Supplier<LockedMethod.Request> request = () -> locked.request(coordinator.get(), names);
     CallerTransaction transaction = found.transaction();
     return switch (found.completion()) {
-      case RETURN -> request.get().invoke(new HeldCall(names), transaction, invocation::proceed);
+      case RETURN -> AwaitedFutures.resultOf(request.get(), transaction, invocation::proceed);
       case FUTURE ->
           asyncLocks.start(
               request, CallerContext.ofThisThread(), () -> AsyncLocks.proceed(invocation));
       case FUTURE_OF_ASYNC ->
           ParkingFuture.completedFuture(
-              AwaitedFutures.await(request.get(), transaction, invocation::proceed));
+              AwaitedFutures.valueOf(request.get(), transaction, invocation::proceed));
       case MONO ->
           LockedMonos.of(asyncLocks, request, invocation, transaction != CallerTransaction.NONE);
       case COROUTINE -> request.get().invokeSuspending(invocation, callerOf(found));
