@@ -14,6 +14,7 @@ import io.cornerstone.spring.internal.EmbeddedCheck;
 import io.cornerstone.spring.internal.EmbeddedMembers;
 import io.cornerstone.spring.internal.Instrumentation;
 import io.cornerstone.spring.internal.NoServerHint;
+import io.cornerstone.spring.internal.OwnClientCheck;
 import io.cornerstone.spring.internal.PropertiesConnectionDetails;
 import io.cornerstone.spring.internal.PropertyNames;
 import io.cornerstone.spring.internal.SetupException;
@@ -145,7 +146,9 @@ public final class CornerstoneAutoConfiguration {
       CornerstoneProperties properties,
       Environment environment,
       WorkSetup work,
+      OwnClientCheck ownClient,
       ClusterWarnings warnings) {
+    ownClient.check(client);
     Coordinator coordinator =
         Coordinator.of(client, work.applyTo(options(properties, environment)));
     warnings.check(coordinator);
@@ -153,9 +156,14 @@ public final class CornerstoneAutoConfiguration {
   }
 
   @Bean
-  ClusterWarnings cornerstoneClusterWarnings(
+  OwnClientCheck cornerstoneOwnClientCheck(
       ConfigurableApplicationContext context, CornerstoneProperties properties) {
-    return new ClusterWarnings(context, properties);
+    return new OwnClientCheck(context, properties);
+  }
+
+  @Bean
+  ClusterWarnings cornerstoneClusterWarnings(ConfigurableApplicationContext context) {
+    return new ClusterWarnings(context);
   }
 
   @Bean

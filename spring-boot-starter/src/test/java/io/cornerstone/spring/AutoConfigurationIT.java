@@ -115,7 +115,7 @@ class AutoConfigurationIT {
   @Test
   void usesTheClientOfTheApplication(TestNamespace keys) {
     Client own = keys.newClient();
-    Contexts.withoutCluster()
+    Contexts.bare()
         .withBean(Client.class, () -> own)
         .run(context -> assertThat(context.getBean(Coordinator.class).client()).isSameAs(own));
   }

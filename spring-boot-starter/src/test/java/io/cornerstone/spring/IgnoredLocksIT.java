@@ -2,8 +2,8 @@ package io.cornerstone.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.test.AutoConfigureTestCluster;
 import io.cornerstone.testkit.cluster.TestCluster;
 import java.util.List;
@@ -55,14 +55,14 @@ class IgnoredLocksIT {
     }
   }
 
-  static class OwnClient {
+  static class OwnCoordinator {
     @Bean
-    Client client() {
-      return Client.connect(ClientConfig.DEFAULT.withEndpoints(elsewhere));
+    Coordinator coordinator() {
+      return Coordinator.connect(ClientConfig.DEFAULT.withEndpoints(elsewhere));
     }
   }
 
-  @ContextConfiguration(classes = OwnClient.class)
+  @ContextConfiguration(classes = OwnCoordinator.class)
   static class OnAnotherCluster extends WithCluster {}
 
   @EnableAutoConfiguration

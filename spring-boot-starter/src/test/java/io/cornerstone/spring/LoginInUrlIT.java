@@ -135,17 +135,19 @@ class LoginInUrlIT {
   }
 
   @Test
-  void theWarningOfAnotherClientHidesBothLogins(CapturedOutput log) {
+  void theRefusalOfAnotherClientHidesBothLogins(CapturedOutput log) {
     String own = "127.0.0.1:" + Ports.free();
     Contexts.bare()
         .withUserConfiguration(OwnClient.class)
         .withPropertyValues(
             "cornerstone.endpoints=" + LOGIN + address, "own.endpoint=" + LOGIN + own)
-        .run(context -> assertThat(context).hasNotFailed());
+        .run(
+            context ->
+                assertThat(Contexts.analysisOf(context))
+                    .contains("[" + own + "]", "[" + address + "]")
+                    .doesNotContain(PASSWORD));
 
-    assertThat(log.getAll())
-        .contains("[" + own + "], and not the configured [" + address + "]")
-        .doesNotContain(PASSWORD);
+    assertThat(log.getAll()).doesNotContain(PASSWORD);
   }
 
   @Test
