@@ -73,7 +73,10 @@ public @interface UnderLock {
   /**
    * The name of the lock. It may contain properties as {@code ${…}}, and expressions as {@code
    * #{…}}, in which the arguments are {@code #name} or {@code #p0}, and beans are {@code @name}. An
-   * expression must not be null. Give either this attribute or {@link #names}.
+   * expression must not be null, and must not give an object without a {@code toString} of its own:
+   * the call then throws {@link IllegalArgumentException}. Text that looks like an argument, as in
+   * {@code accounts/{id}}, fails the start, unless it is quoted as {@code #{'{id}'}}. Give either
+   * this attribute or {@link #names}.
    */
   String value() default "";
 

@@ -7,8 +7,6 @@ import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.TimerRun;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.testkit.host.Ports;
-import java.lang.annotation.Retention;
-import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -29,35 +27,6 @@ class StartWarningsIT {
       Contexts.withoutCluster()
           .withPropertyValues("cornerstone.close-timeout=200ms", "cornerstone.call-timeout=200ms");
 
-  static class Misspelled {
-    @UnderLock("accounts/#id")
-    public void book(String id) {}
-
-    @UnderLock("{#id}")
-    public void close(String id) {}
-
-    @UnderLock("order#123")
-    public void literal(String id) {}
-
-    @LeaderOnly("stock/#shop")
-    public void count(String shop) {}
-
-    @QueueListener("{shop.queue}")
-    public void ship(String order) {}
-
-    @QueueListener("chat/#general")
-    public void post(String message) {}
-
-    @TimerListener("timers/#key")
-    public void remind(String key) {}
-
-    @ScheduledJob(value = "$shop.queue", every = "1h")
-    public void settle() {}
-
-    @Partitioned(value = "tenants/{partition}", count = "2")
-    public void serve(int partition) {}
-  }
-
   static class Unscheduled {
     @Scheduled(fixedDelay = 3_600_000, initialDelay = 3_600_000)
     @LeaderOnly("stock")
@@ -69,34 +38,6 @@ class StartWarningsIT {
 
   private static List<String> lines(CapturedOutput log, String text) {
     return log.getAll().lines().filter(line -> line.contains(text)).toList();
-  }
-
-  @Test
-  void givesTheSpellingOfNamesThatLookLikeExpressions(CapturedOutput log) {
-    runner
-        .withPropertyValues("shop.queue=orders")
-        .withBean(Misspelled.class)
-        .run(context -> assertThat(context).hasNotFailed());
-
-    assertThat(lines(log, "Misspelled.book"))
-        .singleElement()
-        .asString()
-        .contains("accounts/#{#id}");
-    assertThat(lines(log, "Misspelled.close")).singleElement().asString().contains("\"#{#id}\"");
-    assertThat(lines(log, "Misspelled.literal")).isEmpty();
-    assertThat(lines(log, "Misspelled.post")).isEmpty();
-    for (String method : List.of("count", "remind", "serve")) {
-      assertThat(lines(log, "Misspelled." + method))
-          .singleElement()
-          .asString()
-          .contains("only @UnderLock takes expressions");
-    }
-    for (String method : List.of("ship", "settle")) {
-      assertThat(lines(log, "Misspelled." + method))
-          .singleElement()
-          .asString()
-          .contains("\"${shop.queue}\"");
-    }
   }
 
   static class Unreadable {
@@ -161,72 +102,6 @@ class StartWarningsIT {
           .contains("as TimerRun<");
     }
     assertThat(lines(log, "Correct.")).isEmpty();
-  }
-
-  @Retention(RetentionPolicy.RUNTIME)
-  @UnderLock("tenants/#{#tenant ?: 'all'}")
-  @interface TenantLock {}
-
-  @Retention(RetentionPolicy.RUNTIME)
-  @UnderLock("accounts/#{#account}")
-  @interface AccountLock {}
-
-  static class UnknownVariables {
-    @UnderLock("accounts/#{#acount}")
-    public void misspelled(String account) {}
-
-    @UnderLock(names = {"a/#{#from}", "a/#{#from.concat(#acount)}"})
-    public void nested(String from, String account) {}
-
-    @UnderLock("accounts/#{#acount ?: 'all'}")
-    public void hidden(String account) {}
-
-    @UnderLock("${name}")
-    public void property(String account) {}
-
-    @UnderLock("accounts/#{#p1}")
-    public void position(String account) {}
-
-    @AccountLock
-    public void composed(String id) {}
-  }
-
-  static class KnownVariables {
-    @UnderLock("#{#id}/#{#p0}/#{#a1[0]}/#{#root.toString()}/#{@region}/#{'#quoted'}")
-    public void all(String id, String... more) {}
-
-    @UnderLock(names = "#{#ids.![#this.trim()]}")
-    public void projected(List<String> ids) {}
-
-    @UnderLock(names = {"a/#{#short = #id.trim()}", "b/#{#short}"})
-    public void assigned(String id) {}
-
-    @TenantLock
-    public void withDefault() {}
-  }
-
-  @Test
-  void namesAnUnknownVariableInTheNameOfALock(CapturedOutput log) {
-    runner
-        .withPropertyValues("name=accounts/#{#acount}")
-        .withBean(UnknownVariables.class)
-        .withBean(KnownVariables.class)
-        .run(context -> assertThat(context).hasNotFailed());
-
-    Map.of(
-            "misspelled", "#acount",
-            "nested", "#acount",
-            "hidden", "#acount",
-            "property", "#acount",
-            "position", "#p1",
-            "composed", "#account")
-        .forEach(
-            (method, variable) ->
-                assertThat(lines(log, "UnknownVariables." + method))
-                    .singleElement()
-                    .asString()
-                    .contains(variable + " is unknown", "its arguments are ["));
-    assertThat(lines(log, "KnownVariables.")).isEmpty();
   }
 
   @Test

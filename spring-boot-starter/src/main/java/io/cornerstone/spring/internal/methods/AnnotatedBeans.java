@@ -57,7 +57,8 @@ record AnnotatedBeans(Set<String> names, Set<Method> methods, List<Background> b
         advisor.prepare(method, requireNonNull(type));
         found.names.add(name);
         found.methods.add(method);
-        MethodWarnings.log(method, beans, environment);
+        NameCheck.check(method, environment);
+        MethodWarnings.log(method, beans);
         InnerAdvice.warn(method, type, beans, advisor);
         for (Class<? extends Annotation> kind : IN_BACKGROUND) {
           Annotation annotation = AnnotatedElementUtils.findMergedAnnotation(method, kind);

@@ -50,10 +50,10 @@ record Attributes(Class<? extends Annotation> annotation, Method method, Environ
 
   /** A name that is the same for all calls. */
   static String fixedName(String text) {
-    if (text.contains("#{")) {
+    if (NameSpelling.hasExpression(text)) {
       throw new IllegalArgumentException("only @UnderLock takes expressions");
     }
-    return name(text);
+    return name(NameSpelling.unquote(text));
   }
 
   static int number(String text) {

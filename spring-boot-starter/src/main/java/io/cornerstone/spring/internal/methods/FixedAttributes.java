@@ -31,7 +31,7 @@ final class FixedAttributes {
     for (Method method : methods) {
       MergedAnnotations annotations =
           MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
-      for (Class<? extends Annotation> kind : MethodWarnings.NAMED) {
+      for (Class<? extends Annotation> kind : NameCheck.NAMED) {
         annotations.get(kind).asMap().forEach((name, value) -> add(method, name, value));
       }
     }

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -72,6 +73,7 @@ final class LockNames {
       List<String> names = List.of("");
       for (Expression part : template) {
         List<String> texts = evaluate(part, context);
+        texts.forEach(text -> requireNoIdentity(part, text, invocation));
         names = names.stream().flatMap(start -> texts.stream().map(start::concat)).toList();
       }
       all.addAll(names);
@@ -114,6 +116,17 @@ final class LockNames {
               .formatted(part.getExpressionString(), method.getName(), knownArguments(method)));
     }
     return text;
+  }
+
+  /** Each call would have a lock of its own, and exclude nothing. */
+  private void requireNoIdentity(Expression part, String text, MethodInvocation invocation) {
+    ClassLoader loader = requireNonNull(invocation.getThis()).getClass().getClassLoader();
+    Optional<String> type = IdentityTexts.find(text, invocation.getArguments(), loader);
+    if (type.isPresent()) {
+      throw new IllegalArgumentException(
+          "%s in the name of the lock of %s has the identity of an object of %s, so equal objects would get different locks; use a property that identifies it, as in #{#account.id}, or give the class a toString"
+              .formatted(part.getExpressionString(), method.getName(), type.get()));
+    }
   }
 
   static String knownArguments(Method method) {

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,10 +30,14 @@ record NameSpelling(
   /** As in {@code order.lines[0].id()}. */
   private static final String PATH = WORD + "(?:\\??\\." + WORD + "(?:\\(\\))?|\\[\\d+])*";
 
+  /** Literal text, as in {@code #{'{id}'}}. A quote in it is doubled. */
+  private static final Pattern QUOTED = Pattern.compile("#\\{'((?:[^']++|'')*+)'}");
+
   private static final Pattern SUSPECT =
       Pattern.compile(
           String.join(
               "|",
+              "(?<quoted>" + QUOTED + ")",
               "#\\{(?<expression>(?:[^{}]|\\{[^{}]*})*)}",
               "\\{+(?<braced>[^{}]*)}+",
               "#(?<hashed>" + PATH + ")",
@@ -52,10 +57,44 @@ record NameSpelling(
 
   /** The name that was probably meant; the same text if nothing in it is suspect. */
   String correct(String name) {
+    return replaceSuspects(name, (found, meant) -> meant);
+  }
+
+  /** A spelling that has the same value as this name, and in which nothing is suspect. */
+  String literal(String name) {
+    return replaceSuspects(
+        name,
+        (found, meant) -> {
+          String field = found.group("expression");
+          return field == null ? quote(found.group()) : expression("root." + field.trim());
+        });
+  }
+
+  private String replaceSuspects(String name, BiFunction<Matcher, String, String> replacement) {
     Matcher found = SUSPECT.matcher(name);
     AtomicInteger position = new AtomicInteger();
     return found.replaceAll(
-        match -> Matcher.quoteReplacement(meant(name, found, position).orElse(match.group())));
+        match ->
+            Matcher.quoteReplacement(
+                meant(name, found, position)
+                    .map(meant -> replacement.apply(found, meant))
+                    .orElse(match.group())));
+  }
+
+  static String quote(String text) {
+    return "#{'" + text.replace("'", "''") + "'}";
+  }
+
+  /** Replaces each quoted part by its text, as the expression language does. */
+  static String unquote(String name) {
+    return QUOTED
+        .matcher(name)
+        .replaceAll(quoted -> Matcher.quoteReplacement(quoted.group(1).replace("''", "'")));
+  }
+
+  /** Whether a name has an expression other than quoted text. */
+  static boolean hasExpression(String name) {
+    return QUOTED.matcher(name).replaceAll(" ").contains("#{");
   }
 
   /**
@@ -63,7 +102,10 @@ record NameSpelling(
    */
   private Optional<String> meant(String name, Matcher found, AtomicInteger position) {
     String text;
-    if ((text = found.group("expression")) != null) { // Without #, a word is a field of the bean.
+    if (found.group("quoted") != null) {
+      return Optional.empty();
+    } else if ((text = found.group("expression")) != null) {
+      // Without #, a word is a field of the bean.
       return arguments == null ? Optional.empty() : argument(text.trim());
     } else if ((text = found.group("braced")) != null) {
       return braced(text.trim(), position);

@@ -36,6 +36,14 @@ class NameSpellingTest {
   })
   void correctsTheSyntaxOfOtherLibraries(String written, String meant) {
     assertThat(spelling.correct(written)).isEqualTo(meant);
+    String literal = spelling.literal(written);
+    assertThat(spelling.correct(literal)).isEqualTo(literal);
+  }
+
+  @Test
+  void theLiteralFormKeepsExpressionsAndFieldsOfTheBean() {
+    assertThat(spelling.literal("#{#id}/{order}/#{id}"))
+        .isEqualTo("#{#id}/#{'{order}'}/#{#root.id}");
   }
 
   @ParameterizedTest
