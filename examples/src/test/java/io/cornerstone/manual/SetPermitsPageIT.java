@@ -1,6 +1,7 @@
 package io.cornerstone.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
@@ -19,11 +20,21 @@ class SetPermitsPageIT {
   private static final Duration WAIT = Duration.ofSeconds(30);
 
   private static CoordinatedSemaphore example(Coordinator coordinator) throws InterruptedException {
-    CoordinatedSemaphore uploads = coordinator.semaphore("uploads", 5);
-    coordinator
-        .config("config/uploads", Codec.DECIMAL, 5L)
-        .follow(permits -> uploads.setPermits(Math.toIntExact(permits)));
+    var limit = coordinator.config("config/uploads", Codec.DECIMAL, 5L);
+    var uploads = coordinator.semaphore("uploads", Math.toIntExact(limit.get()));
+    limit.follow(permits -> uploads.setPermits(Math.toIntExact(permits)));
     return uploads;
+  }
+
+  @Test
+  void aNewInstanceNeverExceedsALoweredLimit(Client client) throws Exception {
+    client.kv().put("config/uploads", "1").join();
+    for (int start = 0; start < 20; start++) {
+      try (Coordinator coordinator = Coordinator.of(client)) {
+        CoordinatedSemaphore uploads = example(coordinator);
+        assertThatIllegalArgumentException().isThrownBy(() -> uploads.taking(2));
+      }
+    }
   }
 
   @Test
