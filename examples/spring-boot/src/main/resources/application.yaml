@@ -7,7 +7,6 @@ spring:
 
 cornerstone:
   endpoints: 127.0.0.1:2379
-  after-commit-buffer: 10000
   session-ttl: 4s
   discovery.drain-delay: 1s
 
