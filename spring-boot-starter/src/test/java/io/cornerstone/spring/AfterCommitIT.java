@@ -15,6 +15,7 @@ import io.cornerstone.recipes.CoordinatedTopic;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.queue.ItemOptions;
+import io.cornerstone.recipes.queue.PermanentFailureException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -234,6 +235,20 @@ class AfterCommitIT {
     Contexts.until(() -> messages.size() >= 2);
     assertThat(messages).containsExactly("a", "b");
     assertThat(log).doesNotContain(name);
+  }
+
+  @Test
+  void anItemReplacesADeadLetterOnlyAfterTheCommit() throws Exception {
+    ItemOptions keyed = ItemOptions.DEFAULT.withDeduplicationKey("order-7");
+    queue.put("bad", keyed);
+    queue.async().take().join().fail(new PermanentFailureException("wrong address")).join();
+
+    rollBack(() -> queue.putAfterCommit("declined", keyed));
+    assertThat(queue.counts().dead()).isOne();
+    commit(() -> queue.putAfterCommit("corrected", keyed));
+
+    assertThat(takeAll()).containsExactly("corrected");
+    assertThat(queue.counts().dead()).isZero();
   }
 
   @Test

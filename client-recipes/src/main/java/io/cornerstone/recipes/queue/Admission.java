@@ -32,7 +32,8 @@ import java.util.function.Supplier;
  * @param room how many items fit; 0 or less if the queue is full
  * @param gateVersion how many transactions have put items into a queue with a capacity
  * @param markers for each hash, the revision of its key under {@code unique}; 0 if there is none
- * @param originals for each hash that is in use, the id of its item
+ * @param originals for each hash whose item waits, is delayed or is taken, the id of that item
+ * @param letters for each hash whose item is a dead letter, its key under {@code dead}
  */
 record Admission(
     long revision,
@@ -40,12 +41,13 @@ record Admission(
     long room,
     long gateVersion,
     Map<String, Long> markers,
-    Map<String, String> originals) {
+    Map<String, String> originals,
+    Map<String, KeyValue> letters) {
   private static final GetOptions COUNT = GetOptions.DEFAULT.withCountOnly();
 
   /** For items without deduplication keys in a queue without a capacity. */
   static Admission guess(long revision) {
-    return new Admission(revision, true, Long.MAX_VALUE, 0, Map.of(), Map.of());
+    return new Admission(revision, true, Long.MAX_VALUE, 0, Map.of(), Map.of(), Map.of());
   }
 
   /** Needs one request, and a second one if a deduplication key names an item. */
@@ -78,7 +80,7 @@ record Admission(
                         seen ->
                             of(seen.answer(), hashes, capacity - seen.ready() - seen.delayed()));
     return Retry.untilAnswered(client, request, shouldAbort)
-        .thenCompose(seen -> seen.withoutRemovedItems(commit, layout));
+        .thenCompose(seen -> seen.withStatesOfItems(commit, layout));
   }
 
   private static Admission of(TxnResult seen, List<String> hashes, long room) {
@@ -99,34 +101,50 @@ record Admission(
         room,
         seen.get(hashes.size()).first().map(KeyValue::version).orElse(0L),
         markers,
-        named);
+        named,
+        Map.of());
   }
 
-  /** An older version of this library removes an item, and leaves its key under {@code unique}. */
-  private CompletableFuture<Admission> withoutRemovedItems(
+  /**
+   * Finds out which of the named items are dead letters, and which are gone. An older version of
+   * this library removes an item, and leaves its key under {@code unique}.
+   */
+  private CompletableFuture<Admission> withStatesOfItems(
       Function<List<Op>, CompletableFuture<TxnResult>> commit, QueueKeys layout) {
     if (originals.isEmpty()) {
       return ParkingFuture.completedFuture(this);
     }
     List<Map.Entry<String, String>> named = List.copyOf(originals.entrySet());
-    List<Op> reads = named.stream().map(e -> Op.get(layout.body(e.getValue()), COUNT)).toList();
+    List<Op> reads = new ArrayList<>();
+    named.forEach(item -> reads.add(Op.get(layout.body(item.getValue()), COUNT)));
+    named.forEach(item -> reads.add(Op.get(layout.dead(item.getValue()))));
     return commit
         .apply(reads)
         .thenApply(
-            bodies -> {
-              Map<String, String> existing = new LinkedHashMap<>();
+            found -> {
+              Map<String, String> live = new LinkedHashMap<>();
+              Map<String, KeyValue> dead = new LinkedHashMap<>();
               for (int i = 0; i < named.size(); i++) {
-                if (bodies.get(i).count() > 0) {
-                  existing.put(named.get(i).getKey(), named.get(i).getValue());
+                String hash = named.get(i).getKey();
+                Optional<KeyValue> letter = found.get(named.size() + i).first();
+                if (letter.isPresent()) {
+                  dead.put(hash, letter.get());
+                } else if (found.get(i).count() > 0) {
+                  live.put(hash, named.get(i).getValue());
                 }
               }
-              return new Admission(revision, false, room, gateVersion, markers, existing);
+              return new Admission(revision, false, room, gateVersion, markers, live, dead);
             });
   }
 
   /** The id of the item that makes a put a duplicate. */
   Optional<String> original(PendingPut put) {
     return Optional.ofNullable(put.hash()).map(originals::get);
+  }
+
+  /** The key under {@code dead} of the letter that a put replaces. */
+  Optional<KeyValue> replacedLetter(PendingPut put) {
+    return Optional.ofNullable(put.hash()).map(letters::get);
   }
 
   /**

@@ -27,9 +27,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The dead letters of a {@link WorkQueue}. They stay in the cluster until they are replayed or
- * deleted. Writes are retried until the cluster responds; except for {@link #replayFirst},
- * cancelling the future does not stop them.
+ * The dead letters of a {@link WorkQueue}. They stay in the cluster until they are replayed,
+ * deleted, or {@linkplain ItemOptions#withDeduplicationKey replaced by a put}. Writes are retried
+ * until the cluster responds; except for {@link #replayFirst}, cancelling the future does not stop
+ * them.
  *
  * @param <T> the type of the payloads
  */

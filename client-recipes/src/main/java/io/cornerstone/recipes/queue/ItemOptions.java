@@ -43,9 +43,12 @@ public final class ItemOptions {
 
   /**
    * Makes the put succeed without adding an item if the queue has one with the same key. That item
-   * keeps its payload and options. It has the key while it waits, is delayed, is taken or is a dead
-   * letter; the key is free again when the item is acknowledged, cancelled or deleted. In a full
+   * keeps its payload and options. It has the key while it waits, is delayed or is taken. In a full
    * queue, a put that waits behind another one is compared only when its turn comes.
+   *
+   * <p>If the item with the key is a dead letter, the put replaces it: one transaction deletes the
+   * letter with its payload, and adds the new item. That item has an id of its own, and needs room.
+   * A letter that is replayed first is not replaced.
    *
    * @throws IllegalArgumentException if the key is empty
    */

@@ -25,9 +25,16 @@ import java.util.Set;
  * previous transaction. Repeated and delayed requests therefore never put an item twice, even if it
  * was already taken and removed. A transaction that loses against another producer writes the key
  * too, with another value, so that a delayed copy of it cannot succeed later.
+ *
+ * <p>If a dead letter has the deduplication key of an item, the same transaction deletes that
+ * letter. A replay or a deletion of the letter compares its key under {@code dead}, and so does
+ * this transaction. So only one of them takes effect, and a key never has two items.
  */
 record PutBatch(Writer writer, Admission seen, List<PendingPut> puts) {
-  /** With three keys each, they fit into the 128 operations of a transaction. */
+  /**
+   * With three keys each, they fit into the 128 operations of a transaction. A replaced dead letter
+   * has three keys too, so it counts as an item.
+   */
   static final int ITEMS_MAX = 40;
 
   /** A request must have less than 1.5 MiB; a larger item is sent alone. */
@@ -42,7 +49,8 @@ record PutBatch(Writer writer, Admission seen, List<PendingPut> puts) {
     record Stored(Writer next) implements Effect {}
 
     /**
-     * Another producer took the room, a deduplication key or a later position; nothing was stored.
+     * Another producer took the room, a deduplication key or a later position, or a dead letter has
+     * changed; nothing was stored.
      */
     record Conflict(Writer next) implements Effect {}
 
@@ -55,9 +63,12 @@ record PutBatch(Writer writer, Admission seen, List<PendingPut> puts) {
     List<PendingPut> puts = new ArrayList<>();
     Set<String> hashes = new HashSet<>();
     long bytes = 0;
+    int items = 0;
     for (PendingPut next : candidates) {
       bytes += next.body().size();
+      items += seen.replacedLetter(next).isPresent() ? 2 : 1;
       if (puts.size() >= seen.room()
+          || items > ITEMS_MAX
           || (!puts.isEmpty() && bytes > BYTES_MAX)
           || (next.hash() != null && !hashes.add(next.hash()))) {
         break;
@@ -96,6 +107,14 @@ record PutBatch(Writer writer, Admission seen, List<PendingPut> puts) {
         long marked = seen.markers().getOrDefault(hash, 0L);
         conditions.add(Compare.modRevision(layout.unique(hash), Relation.EQUAL, marked));
         writes.add(Op.put(layout.unique(hash), Bytes.of(id)));
+      }
+      KeyValue letter = seen.replacedLetter(put).orElse(null);
+      if (letter != null) {
+        String replaced = ItemIds.idOf(letter.key());
+        conditions.add(Compare.modRevision(letter.key(), Relation.EQUAL, letter.modRevision()));
+        writes.add(Op.delete(letter.key()));
+        writes.add(Op.delete(layout.body(replaced)));
+        writes.add(Op.delete(layout.lastError(replaced)));
       }
     }
     writes.addAll(ScanStart.lower(layout, entries.stream()));

@@ -72,13 +72,12 @@ class ItemIdsTest {
   }
 
   @Test
-  void aDeadLetterHasItsKeyUntilItIsDeleted() {
+  void aDeadLetterCanBeDeletedWithItsKeyButNotCancelled() {
     QueueRig.run(
         ONE_DELIVERY,
         rig -> {
           String id = rig.await(rig.queue.submit("poison", KEYED));
           rig.await(rig.await(rig.queue.take()).nack());
-          assertThat(rig.await(rig.queue.submit("again", KEYED))).isEqualTo(id);
           assertThat(rig.await(rig.queue.cancel(id))).isFalse();
 
           DeadLetters<String> letters = rig.queue.deadLetters();

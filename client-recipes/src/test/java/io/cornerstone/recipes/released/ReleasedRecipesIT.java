@@ -263,6 +263,23 @@ class ReleasedRecipesIT {
   }
 
   @Test
+  void theReleaseSeesOnlyTheItemThatHasReplacedADeadLetter() {
+    String letter = released.putOnce("replaced", "bad", "key");
+    for (int i = 0; i < 2; i++) {
+      get(released.take("replaced")).nack().run();
+    }
+    assertThat(released.counts("replaced")).containsExactly(0L, 0L, 0L, 1L);
+
+    String id = current.putOnce("replaced", "corrected", "key");
+
+    assertThat(released.replayDead("replaced")).isEmpty();
+    assertThat(released.putOnce("replaced", "duplicate", "key")).isEqualTo(id).isNotEqualTo(letter);
+    assertThat(handle(released, "replaced")).isEqualTo("corrected 1");
+    assertThat(released.counts("replaced")).containsOnly(0L);
+    assertThat(keysOf("replaced/unique")).isEmpty();
+  }
+
+  @Test
   void shardsOfBothVersionsAddUp() {
     for (int i = 1; i <= 10; i++) {
       assertThat((i % 2 == 0 ? released : current).addSharded("sharded", 3)).isEqualTo(3L * i);
