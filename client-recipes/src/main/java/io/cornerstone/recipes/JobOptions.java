@@ -88,9 +88,13 @@ public final class JobOptions {
   }
 
   /**
-   * Repeats a run that a shutdown, a crash or a lost session has cut off, at most this often for
-   * one due time. That includes a run that throws during a shutdown. Use 0 for work that must not
-   * start twice.
+   * Repeats a run that a crash or a lost session has cut off, at most this often for one due time.
+   * Use 0 for work that must not start twice; not even a shutdown then leads to a repeat.
+   *
+   * <p>A run that a shutdown cuts off, or that throws during a shutdown, is repeated without using
+   * up a repeat or a retry. That holds until the job's next time is due, or for a day from {@link
+   * JobRun#scheduledAt} if it has none. Later shutdowns count as crashes do, and so does a run that
+   * calls {@code System.exit} on its own thread.
    */
   public JobOptions withRepeats(int repeats) {
     return new JobOptions(

@@ -7,6 +7,8 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.coordinator.internal.schedule.JobView;
+import io.cornerstone.recipes.internal.layout.JobKeys;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.Worker;
@@ -177,6 +179,27 @@ class DeploymentIT {
   void systemExitInWorkFreesAllAtOnce(String place, TestCluster cluster, Client client)
       throws Exception {
     String prefix = "exit-" + place + "/";
+
+    runUntilExit(cluster, prefix, place);
+
+    assertThat(client.kv().get(KeyRange.prefix(prefix)).join().kvs())
+        .allMatch(kv -> kv.lease().isNone());
+  }
+
+  @Test
+  void systemExitInAJobUsesUpARepeat(TestCluster cluster, Client client) throws Exception {
+    String prefix = "exit-job/";
+
+    runUntilExit(cluster, prefix, "job");
+
+    JobKeys job = new JobKeys(prefix, "last");
+    JobView view = JobView.of(job, client.kv().get(job.live()).join().kvs()).orElseThrow();
+    assertThat(view.attempt().orElseThrow().cutOffs()).isOne();
+    assertThat(view.attempt().orElseThrow().shutdowns()).isZero();
+  }
+
+  private static void runUntilExit(TestCluster cluster, String prefix, String place)
+      throws Exception {
     Process child =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -193,8 +216,6 @@ class DeploymentIT {
             .start();
     try {
       assertThat(child.waitFor()).isEqualTo(Exiting.STATUS);
-      assertThat(client.kv().get(KeyRange.prefix(prefix)).join().kvs())
-          .allMatch(kv -> kv.lease().isNone());
     } finally {
       child.destroyForcibly();
     }
@@ -220,6 +241,8 @@ class DeploymentIT {
         case "task" -> coordinator.lead("leader", hold -> System.exit(STATUS));
         case "partition" -> coordinator.partitions("shards", 1, new ExitingListener());
         case "lock" -> coordinator.lock("lock").run(LONG, hold -> System.exit(STATUS));
+        case "job" ->
+            coordinator.schedule("last", Schedule.onDemand(), run -> System.exit(STATUS)).runNow();
         default -> {
           coordinator.queue("jobs", Codec.UTF8).put("last");
           coordinator.queue("jobs", Codec.UTF8).onItem(1, item -> System.exit(STATUS));

@@ -43,7 +43,7 @@ class WorkViewsTest {
             is.contains("stuck"),
             Optional.of(
                     new JobState.Attempt(
-                        NOW, false, 1, 0, "a", is.contains("long") ? Instant.EPOCH : NOW, retry))
+                        NOW, false, 1, 0, 0, "a", is.contains("long") ? Instant.EPOCH : NOW, retry))
                 .filter(attempt -> is.contains("open")),
             Optional.empty(),
             Optional.of(

@@ -130,6 +130,31 @@ class ReleasedWorkIT {
   }
 
   @Test
+  void theReleaseRepeatsARunThatWasShutDownAndKeepsItsRetries() throws Exception {
+    current.schedule(
+        "shut-down",
+        () -> {
+          starts.incrementAndGet();
+          return answer.get();
+        });
+    await("shut-down", view -> true);
+    operator.job("shut-down").runNow();
+    Eventually.holds(() -> starts.get() == 1);
+    current.close();
+
+    released.schedule(
+        "shut-down",
+        () -> {
+          throw new IOException("no bank");
+        });
+
+    await("shut-down", view -> view.attempt().isEmpty());
+    assertThat(released.history("shut-down"))
+        .map(line -> line.replaceFirst("(?s)(\\w+ \\d+).*", "$1"))
+        .containsExactly("FAILED 5", "FAILED 4", "FAILED 3", "FAILED 2", "CUT_OFF 1");
+  }
+
+  @Test
   void anotherSpellingOfItsScheduleLeavesTheStateAsTheReleaseExpectsIt() throws Exception {
     Schedule same = Schedule.cron("0 0 2 30 FEB ?", ZoneId.of("Etc/UTC"));
     CoordinatedJob job = operator.schedule("spelled", same, run -> {});

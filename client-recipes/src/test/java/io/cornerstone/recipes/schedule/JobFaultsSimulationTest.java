@@ -213,7 +213,7 @@ class JobFaultsSimulationTest {
     void checkAll(Ledger ledger) {
       Workload job =
           jobs.stream().filter(one -> one.name.equals(ledger.job())).findAny().orElseThrow();
-      ledger.checkAttempts(job.options);
+      ledger.checkAttempts(job.options, job.period);
       ledger.checkNoTimeIsLost(job.period);
       List<String> ended =
           job.started.subList(0, job.started.size() - 1); // The last may be stubborn.

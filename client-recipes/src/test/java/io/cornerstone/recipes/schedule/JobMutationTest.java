@@ -40,7 +40,7 @@ class JobMutationTest extends PlantedBugs {
             new Mutation(
                 "a job that was cut off is not repeated",
                 SOURCES + "Change.java",
-                "!repeats.isLast(ended.cutOffs() + 1L)",
+                "!repeats.isLast(ended.usedRepeats() + 1L)",
                 "false"),
             new Mutation(
                 "a job's missed times have no line",

@@ -147,7 +147,7 @@ class JobProcessesIT {
             .map(Event::of)
             .sorted(Comparator.comparingLong(Event::millis))
             .toList();
-    ledger.checkAttempts(JobProcess.OPTIONS);
+    ledger.checkAttempts(JobProcess.OPTIONS, job.period());
     ledger.checkNoTimeIsLost(job.period());
     assertThat(ledger.runs(SUCCEEDED, FAILED, CUT_OFF)).containsAll(runs(events, "started"));
     assertThat(runs(events, "finished")).containsAll(ledger.runs(SUCCEEDED)).isNotEmpty();

@@ -61,30 +61,45 @@ record Ledger(String job, List<HistoryLine> lines) {
     for (HistoryLine line : HistoryLine.of(JobKeys.named(job), versions)) {
       if (lines.isEmpty() || !movesTheEnd(line, lines.get(0))) {
         lines.add(0, line);
+      } else {
+        lines.set(0, line); // The first end time has decided whether a shutdown counts.
       }
     }
     return new Ledger(job, lines);
   }
 
-  /** The line of a timeout is written again when the work returns. */
+  /** The line of a stuck run is written again when the work returns. */
   private static boolean movesTheEnd(HistoryLine earlier, HistoryLine later) {
-    return earlier.outcome() == Outcome.TIMED_OUT && earlier.withEnd(later.endedAt()).equals(later);
+    return (earlier.outcome() == Outcome.TIMED_OUT || isShutdown(earlier))
+        && earlier.withEnd(later.endedAt()).equals(later);
+  }
+
+  private static boolean isShutdown(HistoryLine line) {
+    return line.detail().startsWith("the instance was shut down")
+        || line.detail().startsWith("failed during a shutdown");
   }
 
   /** The attempts of each due time count up, and end when the options say so. */
-  void checkAttempts(JobOptions options) {
+  void checkAttempts(JobOptions options, Duration period) {
     TreeMap<Instant, List<HistoryLine>> byTime = attempts();
     assertThat(byTime).as(job).isNotEmpty();
     byTime.forEach(
         (time, attempts) -> {
           int cutOffs = 0;
+          int shutdowns = 0;
           int failures = 0;
           boolean isOver = false;
           for (HistoryLine line : attempts) {
             assertThat(isOver).as("%s ran again: %s", job, attempts).isFalse();
             assertThat(line.attempt())
                 .as("%s: %s", job, attempts)
-                .isEqualTo(cutOffs + failures + 1);
+                .isEqualTo(cutOffs + shutdowns + failures + 1);
+            if (isShutdown(line)
+                && options.repeats() > 0
+                && line.endedAt().isBefore(time.plus(period))) {
+              shutdowns++;
+              continue;
+            }
             isOver =
                 switch (line.outcome()) {
                   case CUT_OFF -> ++cutOffs > options.repeats();

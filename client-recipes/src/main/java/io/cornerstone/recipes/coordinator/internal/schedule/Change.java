@@ -8,6 +8,7 @@ import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobState.Attempt;
 import io.cornerstone.recipes.internal.layout.JobKeys;
 import io.cornerstone.recipes.internal.work.Attempts;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
  * This class is pure.
  */
 record Change(JobState state, List<HistoryLine> lines) {
+  /** How long shutdowns use no repeat if the job has no next time. */
+  private static final Duration FREE_SHUTDOWNS = Duration.ofDays(1);
+
   static Change from(JobState state) {
     return new Change(state, List.of());
   }
@@ -36,7 +40,7 @@ record Change(JobState state, List<HistoryLine> lines) {
 
   /** Begins the first attempt at a time. */
   Change begin(Instant scheduledAt, boolean isManual, String instance, Instant now) {
-    return with(new Attempt(scheduledAt, isManual, 1, 0, instance, now, Optional.empty()));
+    return with(new Attempt(scheduledAt, isManual, 1, 0, 0, instance, now, Optional.empty()));
   }
 
   /** Begins the attempt after the one that has ended. */
@@ -48,6 +52,7 @@ record Change(JobState state, List<HistoryLine> lines) {
             last.isManual(),
             last.number() + 1,
             last.cutOffs(),
+            last.shutdowns(),
             instance,
             now,
             Optional.empty()));
@@ -65,23 +70,11 @@ record Change(JobState state, List<HistoryLine> lines) {
   /** Records the outcome of the attempt, and decides whether another one follows. */
   Change end(Outcome outcome, String detail, JobOptions options, Instant now) {
     Attempt ended = attempt();
-    Change recorded =
-        add(
-            new HistoryLine(
-                state.lines(),
-                ended.scheduledAt(),
-                outcome,
-                ended.number(),
-                ended.isManual(),
-                ended.instance(),
-                ended.startedAt(),
-                now,
-                detail,
-                Optional.empty()));
+    Change recorded = addOutcome(outcome, detail, now);
     // A job has one limit for the attempts that are cut off, and one for those that fail.
     Attempts repeats = Attempts.firstAnd(options.repeats());
     Attempts retries = Attempts.firstAnd(options.retries());
-    if (outcome == Outcome.CUT_OFF && !repeats.isLast(ended.cutOffs() + 1L)) {
+    if (outcome == Outcome.CUT_OFF && !repeats.isLast(ended.usedRepeats() + 1L)) {
       return recorded.with(ended.waiting(ended.number(), ended.cutOffs() + 1, now));
     }
     boolean hasFailed = outcome == Outcome.FAILED || outcome == Outcome.TIMED_OUT;
@@ -90,6 +83,40 @@ record Change(JobState state, List<HistoryLine> lines) {
       return recorded.with(ended.waiting(ended.number(), ended.cutOffs(), retryAt));
     }
     return new Change(recorded.state.with(Optional.empty()), recorded.lines);
+  }
+
+  /**
+   * Records that a shutdown has cut the attempt off. That uses no repeat for a limited time.
+   * Without the limit, a run that causes shutdowns, or never fits between two, would block the job
+   * for ever.
+   */
+  Change endByShutdown(String detail, JobOptions options, Instant now) {
+    boolean mayStartTwice = options.repeats() > 0;
+    return mayStartTwice && now.isBefore(endOfFreeShutdowns())
+        ? addOutcome(Outcome.CUT_OFF, detail, now).with(attempt().afterShutdown(now))
+        : end(Outcome.CUT_OFF, detail, options, now);
+  }
+
+  /** Ignores a next time that lies before the run, as for a requested run of a paused job. */
+  private Instant endOfFreeShutdowns() {
+    Instant due = attempt().scheduledAt();
+    return state.position().next().filter(due::isBefore).orElse(due.plus(FREE_SHUTDOWNS));
+  }
+
+  private Change addOutcome(Outcome outcome, String detail, Instant now) {
+    Attempt ended = attempt();
+    return add(
+        new HistoryLine(
+            state.lines(),
+            ended.scheduledAt(),
+            outcome,
+            ended.number(),
+            ended.isManual(),
+            ended.instance(),
+            ended.startedAt(),
+            now,
+            detail,
+            Optional.empty()));
   }
 
   /**

@@ -396,6 +396,7 @@ final class Job {
     log.onWritten(claim);
     RunningJob started = new RunningJob(shared, keys, planner.options(), hold, claim.state());
     run = started;
+    shared.runs().add(started);
     shared.awaited().put(keys.name(), hold);
     steps.whenDone(started.returned(), () -> stopAwaiting(hold));
     passOnStop(); // The watch can be faster than the answer to the claim.
@@ -407,6 +408,7 @@ final class Job {
   /** A run counts against the limit of running jobs until its work has returned. */
   private void onReleased(RunningJob released, RunHold hold) {
     run = null;
+    shared.runs().remove(released);
     if (released.returned().isDone()) {
       endTurn();
       return;

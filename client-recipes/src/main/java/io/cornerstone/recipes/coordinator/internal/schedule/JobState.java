@@ -40,6 +40,8 @@ public record JobState(
    *
    * @param cutOffs counts the attempts that were cut off. All other attempts that have ended have
    *     failed
+   * @param shutdowns counts those of the cut-offs that have used no repeat. An instance that does
+   *     not know this field drops it, and they then count as repeats
    * @param retryAt is the time when the next attempt is due. It is empty while this one has no
    *     outcome
    */
@@ -48,12 +50,32 @@ public record JobState(
       boolean isManual,
       int number,
       int cutOffs,
+      int shutdowns,
       String instance,
       Instant startedAt,
       Optional<Instant> retryAt) {
     Attempt waiting(int ended, int endedByCutOff, Instant until) {
+      return waiting(ended, endedByCutOff, shutdowns, until);
+    }
+
+    private Attempt waiting(int ended, int endedByCutOff, int endedByShutdown, Instant until) {
       return new Attempt(
-          scheduledAt, isManual, ended, endedByCutOff, instance, startedAt, Optional.of(until));
+          scheduledAt,
+          isManual,
+          ended,
+          endedByCutOff,
+          endedByShutdown,
+          instance,
+          startedAt,
+          Optional.of(until));
+    }
+
+    Attempt afterShutdown(Instant now) {
+      return waiting(number, cutOffs + 1, shutdowns + 1, now);
+    }
+
+    int usedRepeats() {
+      return cutOffs - shutdowns;
     }
   }
 
@@ -126,6 +148,7 @@ public record JobState(
         fields.flag("manual"),
         fields.count("attempt"),
         fields.count("cutOffs"),
+        fields.has("shutdowns") ? fields.count("shutdowns") : 0,
         fields.text("instance"),
         fields.time("started"),
         fields.anyTime("retry"));
@@ -147,6 +170,7 @@ public record JobState(
                 .with("scheduled", open.scheduledAt())
                 .with("manual", open.isManual())
                 .with("cutOffs", open.cutOffs())
+                .withAny("shutdowns", Optional.of(open.shutdowns()).filter(count -> count > 0))
                 .with("instance", open.instance())
                 .with("started", open.startedAt())
                 .withAny("retry", open.retryAt()));

@@ -44,6 +44,7 @@ import org.slf4j.LoggerFactory;
  * WORKING    the work ends, or never will                     RECORDING
  *            the timeout passes                               RECORDING
  *            the work runs a close timeout beyond its hold    RECORDING
+ *            the work outlasts the closing of the coordinator RECORDING
  *            one of these, after the work called complete     (recorded)
  *            an operator stops the run, which records that    (recorded)
  * RECORDING  the write has ended                              (recorded)
@@ -60,6 +61,7 @@ import org.slf4j.LoggerFactory;
 final class RunningJob implements JobRun {
   private static final Logger LOG = LoggerFactory.getLogger(RunningJob.class);
   private static final String LOST = "the instance has lost its session or its hold on the job";
+  private static final String SHUT_DOWN = "the instance was shut down, or has closed the job";
 
   private final Context context;
   private final Client client;
@@ -71,6 +73,7 @@ final class RunningJob implements JobRun {
   private final Task task;
   private final SerialExecutor steps;
   private final CompletableFuture<Void> returned = new ParkingFuture<>();
+  private final CompletableFuture<Void> recorded = new ParkingFuture<>();
   private final CompletableFuture<Void> released = new ParkingFuture<>();
 
   /** Each phase has at most one timer, which ends with the phase. */
@@ -95,9 +98,23 @@ final class RunningJob implements JobRun {
    * @param logContext is the MDC for the log line about this outcome
    */
   private record Result(
-      Outcome outcome, String detail, @Nullable Throwable failure, LogContext logContext) {
+      Outcome outcome,
+      String detail,
+      @Nullable Throwable failure,
+      LogContext logContext,
+      boolean isShutdown) {
     Result(Outcome outcome, String detail) {
-      this(outcome, detail, null, LogContext.ofThisThread());
+      this(outcome, detail, null, LogContext.ofThisThread(), false);
+    }
+
+    static Result ofShutdown(String detail) {
+      return new Result(Outcome.CUT_OFF, detail, null, LogContext.ofThisThread(), true);
+    }
+
+    Change applyTo(Change claim, JobOptions options, Instant now) {
+      return isShutdown
+          ? claim.endByShutdown(detail, options, now)
+          : claim.end(outcome, detail, options, now);
     }
   }
 
@@ -165,6 +182,19 @@ final class RunningJob implements JobRun {
             }
           });
     }
+  }
+
+  /**
+   * Records the shutdown for work that ignores the interrupt of a closing coordinator. Another
+   * instance would otherwise take it for a crash. The run keeps its hold until the session expires.
+   */
+  CompletableFuture<Void> recordShutdown() {
+    if (!task.wasInterrupted() || !hold.excludesOthers()) {
+      return ParkingFuture.completedFuture(null);
+    }
+    task.markCutOff();
+    steps.execute(() -> end(Result.ofShutdown(SHUT_DOWN)));
+    return recorded;
   }
 
   /**
@@ -278,9 +308,11 @@ final class RunningJob implements JobRun {
       Throwable failure = failed.failure();
       return failed.isTimeout()
           ? timedOut(failure)
-          : new Result(Outcome.FAILED, Failures.describe(failure), failure, failed.context());
+          : new Result(
+              Outcome.FAILED, Failures.describe(failure), failure, failed.context(), false);
     } else if (end instanceof WorkEnd.CutOff cutOff) {
-      return new Result(Outcome.CUT_OFF, detailOf(cutOff));
+      String detail = detailOf(cutOff);
+      return cutOff.isShutdown() ? Result.ofShutdown(detail) : new Result(Outcome.CUT_OFF, detail);
     }
     return new Result(Outcome.SUCCEEDED, "");
   }
@@ -288,7 +320,7 @@ final class RunningJob implements JobRun {
   private static String detailOf(WorkEnd.CutOff end) {
     return switch (end.cause()) {
       case NOT_BEGUN, HOLD_LOST -> LOST;
-      case INTERRUPTED -> "the instance was shut down, or has closed the job";
+      case INTERRUPTED -> SHUT_DOWN;
       case THREW_AT_SHUTDOWN ->
           "failed during a shutdown: " + Failures.describe(end.thrown().orElseThrow());
     };
@@ -302,8 +334,7 @@ final class RunningJob implements JobRun {
     Optional<Change> change =
         isComplete
             ? Optional.empty()
-            : Optional.of(
-                claim.end(result.outcome(), result.detail(), options, JobClock.now(client)));
+            : Optional.of(result.applyTo(claim, options, JobClock.now(client)));
     if (result.outcome() != Outcome.SUCCEEDED) {
       steps.deliver(() -> result.logContext().run(() -> log(result, change)));
     }
@@ -369,6 +400,7 @@ final class RunningJob implements JobRun {
   }
 
   private void onRecorded() {
+    steps.deliver(() -> recorded.complete(null));
     if (returned.isDone() || task.isThreadGone()) {
       release(ParkingFuture.completedFuture(null));
     } else if (hold.loss().isPresent()) {

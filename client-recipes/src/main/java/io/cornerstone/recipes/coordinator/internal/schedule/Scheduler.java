@@ -11,11 +11,13 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.coordinator.internal.Lifecycle.Phase;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
 import io.cornerstone.recipes.internal.layout.JobKeys;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
@@ -99,6 +101,7 @@ public final class Scheduler {
    *
    * @param awaited has, by the name of its job, the hold of each run that still works and was not
    *     given up. It outlasts a job that is closed, since the name can be scheduled again
+   * @param runs has the runs that are not released yet, also those of closed jobs
    * @param advance lets the job that has a name now plan again
    */
   record Shared(
@@ -106,6 +109,7 @@ public final class Scheduler {
       SerialExecutor steps,
       Declarations declarations,
       Map<String, RunHold> awaited,
+      Set<RunningJob> runs,
       Consumer<String> advance,
       Alarms alarms,
       FairGate limit,
@@ -126,12 +130,28 @@ public final class Scheduler {
             steps,
             declarations,
             new HashMap<>(),
+            new LinkedHashSet<>(),
             name -> Optional.ofNullable(jobs.get(name)).ifPresent(Job::advance),
             new Alarms(client, steps),
             new FairGate(options.runningJobsMax()),
             context.runner().tasks(),
             this::logRefusal,
             ThisProcess.identity(client, options.applicationName().orElse(""), "").application());
+    context.lifecycle().add(Phase.RELEASE, this::recordShutdowns);
+  }
+
+  /** The coordinator is closing, and has stopped waiting for the work. */
+  private CompletableFuture<Void> recordShutdowns() {
+    CompletableFuture<Void> recorded = new ParkingFuture<>();
+    steps.execute(
+        () -> {
+          CompletableFuture<?>[] writes =
+              shared.runs().stream()
+                  .map(RunningJob::recordShutdown)
+                  .toArray(CompletableFuture<?>[]::new);
+          var unused = ParkingFuture.allOf(writes).thenRun(() -> recorded.complete(null));
+        });
+    return recorded;
   }
 
   /** Adds a job until the result is closed. */

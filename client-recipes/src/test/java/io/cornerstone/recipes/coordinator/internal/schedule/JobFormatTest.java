@@ -76,6 +76,15 @@ class JobFormatTest {
   }
 
   @Test
+  void anAttemptCanCountShutdowns() {
+    Bytes plain = keys.get(0).value();
+    Bytes stored = Bytes.of(plain.utf8().replaceFirst("cutOffs=\\d+", "cutOffs=3\nshutdowns=2"));
+    JobState state = JobState.decode(stored).orElseThrow();
+    assertThat(state.attempt().orElseThrow().usedRepeats()).isOne();
+    assertThat(state.encode()).isEqualTo(stored);
+  }
+
+  @Test
   void skipsLaterFieldsAndRefusesLaterVersionsAndTruncatedValues() {
     String state = keys.get(0).value().utf8();
     assertThat(JobState.decode(Bytes.of(state.replace("lines=", "colour=red\nlines="))))
