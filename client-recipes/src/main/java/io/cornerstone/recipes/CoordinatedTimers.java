@@ -8,6 +8,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.coordinator.internal.timers.LastCreation;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerWorker;
@@ -84,7 +85,11 @@ public final class CoordinatedTimers<T> {
    * <p>With the schedule and payload that the timer has, the call changes nothing, so it can be
    * repeated at each start. A recurring timer also keeps its next due time if only the payload
    * changes, or if the new schedule has that time too. Any other change starts the timer anew,
-   * without its retries and its dead letter. A recurring schedule with no further time cancels it.
+   * without its retries and its dead letter. A recurring schedule whose times have all passed
+   * cancels it.
+   *
+   * @throws IllegalArgumentException if the schedule is never due, as a cron expression for April
+   *     31 or {@link Schedule#onDemand}; the timer stays as it is
    */
   public void set(String key, Schedule schedule, T payload) throws InterruptedException {
     requireTimes(schedule);
@@ -107,6 +112,11 @@ public final class CoordinatedTimers<T> {
   private static void requireTimes(Schedule schedule) {
     if (requireNonNull(schedule, "schedule").equals(Schedule.onDemand())) {
       throw new IllegalArgumentException("only a job can run on demand; a timer needs a time");
+    }
+    if (schedule.isNeverDue()) {
+      throw new IllegalArgumentException(
+          "the schedule %s is never due, since no date matches it; correct it, or call cancel to remove the timer"
+              .formatted(ScheduleText.display(schedule.toString())));
     }
   }
 

@@ -171,6 +171,11 @@ public final class Schedule {
     return times.apply(after.isBefore(FIRST) ? FIRST : after).filter(due -> !due.isAfter(LAST));
   }
 
+  /** Whether the schedule has no time at all, not even in the past. */
+  boolean isNeverDue() {
+    return times.apply(FIRST.minusMillis(1)).isEmpty();
+  }
+
   /** Schedules are equal if their {@linkplain #toString texts} are. */
   @Override
   public boolean equals(@Nullable Object other) {

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.promises;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
@@ -18,6 +19,7 @@ import io.cornerstone.testkit.simulation.RareDelays;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -199,8 +201,35 @@ class TimerPromisesTest {
     Scene.run(
         scene -> {
           timers(scene.anna).set("k", now(scene), "");
-          timers(scene.anna).set("k", Schedule.cron("0 0 30 2 *", ZoneOffset.UTC), "");
+          // The only time of this schedule lies before the epoch.
+          timers(scene.anna).set("k", Schedule.quartz("0 0 0 1 1 ? 1970", ZoneOffset.MAX), "");
           assertThat(timers(scene.anna).get("k")).isEmpty();
+        });
+  }
+
+  @Test
+  void aScheduleThatIsNeverDueIsRefusedAndTheTimerStays() {
+    Scene.run(
+        scene -> {
+          CoordinatedTimers<String> timers = timers(scene.anna);
+          Schedule rare = Schedule.cron("0 0 6 29 2 MON", ZoneId.of("Europe/Berlin"));
+          timers.set("k", rare, "kept");
+          for (Schedule never :
+              List.of(
+                  Schedule.cron("0 6 31 4 *", ZoneOffset.UTC),
+                  Schedule.cron("0 0 6 1 * MON#2", ZoneId.of("Europe/Berlin")),
+                  Schedule.quartz("0 0 6 29 2 ? 2031", ZoneOffset.UTC))) {
+            assertThatIllegalArgumentException()
+                .isThrownBy(() -> timers.set("k", never, ""))
+                .withMessageContainingAll("is never due", "cancel");
+            assertThatIllegalArgumentException()
+                .isThrownBy(() -> timers.setAfterCommit("k", never, ""))
+                .withMessageContaining("is never due");
+          }
+          assertThat(timers.get("k").orElseThrow().payload()).isEqualTo("kept");
+
+          timers.set("earliest", Schedule.at(Instant.parse("0000-01-01T00:00:00Z")), "");
+          assertThat(timers.get("earliest")).isPresent();
         });
   }
 

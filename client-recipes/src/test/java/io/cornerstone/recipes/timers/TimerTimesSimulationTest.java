@@ -154,7 +154,7 @@ class TimerTimesSimulationTest {
               .contains(Instant.parse("2030-01-02T01:00:00Z"));
           stage.timers.set("daily", HOURLY, "x");
           assertThat(stage.status("daily").nextRun()).contains(time("13:00"));
-          stage.timers.set("daily", cron("0 0 30 2 *"), "never");
+          stage.timers.set("daily", Schedule.quartz("0 0 0 * * ? 2029", ZoneId.of("UTC")), "over");
           stage.pass(2);
           assertThat(stage.runs).isEmpty();
           assertThat(stage.stored()).isEmpty();
