@@ -11,10 +11,12 @@ import io.cornerstone.recipes.coordinator.internal.NoSession;
 import io.cornerstone.recipes.coordinator.internal.partitions.InOrderConsumer;
 import io.cornerstone.recipes.internal.commit.CallerTransactions.Recipe;
 import io.cornerstone.recipes.internal.commit.DeferredWrite;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.internal.work.Tasks;
 import io.cornerstone.recipes.queue.DeadLetter;
 import io.cornerstone.recipes.queue.DeadLetters;
+import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.QueueOptions;
@@ -22,6 +24,7 @@ import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -151,6 +154,45 @@ public final class CoordinatedQueue<T> {
   }
 
   /**
+   * Takes the next item, and waits until there is one, also while the cluster is unreachable. The
+   * item stays in the queue until you {@linkplain Delivery#ack acknowledge} it:
+   *
+   * <pre>{@code
+   * try (Delivery<String> photo = photos.take()) {
+   *   shrink(photo.payload());
+   *   photo.ack().join(); // Without this, closing returns the item to the queue.
+   * }
+   * }</pre>
+   *
+   * <p>An interrupt withdraws the request. An item that was being claimed for it returns to its
+   * place, and that delivery does not count. If the item arrives together with the interrupt, the
+   * call returns it, and the thread stays interrupted.
+   *
+   * @throws IllegalStateException if the coordinator is closed before or during the wait
+   */
+  public Delivery<T> take() throws InterruptedException {
+    context.lifecycle().requireAdmitted();
+    return context.waits().await(queue.take());
+  }
+
+  /**
+   * As {@link #take}, but withdraws the request after a limited time.
+   *
+   * @param timeout positive; below a second, it is extended until the cluster has answered once, up
+   *     to a second
+   * @return empty if no item was taken in time, also because the cluster was unreachable
+   */
+  public Optional<Delivery<T>> poll(Duration timeout) throws InterruptedException {
+    context.lifecycle().requireAdmitted();
+    try {
+      return Optional.of(
+          context.waits().await(queue.take(timeout), Deadline.never(context.client())));
+    } catch (TimeoutException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
    * Removes an item that waits or is delayed, and returns whether it did; see {@link
    * WorkQueue#cancel}. After an interrupt the item may be gone.
    */
@@ -245,7 +287,7 @@ public final class CoordinatedQueue<T> {
     new InOrderConsumer<T>(context, name, options, handler).run(codec);
   }
 
-  /** The asynchronous recipe, which also takes items. The coordinator closes it. */
+  /** The asynchronous recipe. The coordinator closes it. */
   public WorkQueue<T> async() {
     return queue;
   }

@@ -4,6 +4,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.queue.DeadLetter;
+import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
@@ -19,6 +20,13 @@ abstract class QueuesPage extends Surroundings {
     photos.put("photo 7");
     photos.onItem(4, photo -> shrink(photo)); // Up to four at a time in this instance.
     long backlog = photos.counts().waiting();
+  }
+
+  void onOwnThread(CoordinatedQueue<String> photos) throws Exception {
+    try (Delivery<String> photo = photos.take()) {
+      shrink(photo.payload());
+      photo.ack().join(); // Without this, closing returns the item to the queue.
+    }
   }
 
   void example1() throws Exception {

@@ -259,7 +259,8 @@ public final class WorkQueue<T> implements AutoCloseable {
    *
    * <p>To stop waiting, cancel the future. Otherwise it takes an item later, which is blocked until
    * the visibility timeout or the session ends. If {@code cancel} returns false, the item was
-   * already delivered and must be given back.
+   * already delivered and must be given back. An interrupt of {@code get} does not cancel a future,
+   * so a thread that blocks should call {@code CoordinatedQueue.take} instead.
    *
    * @throws IllegalStateException if the queue object is closed
    */

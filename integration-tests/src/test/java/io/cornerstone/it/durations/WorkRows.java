@@ -90,6 +90,12 @@ record WorkRows(Rows rows) {
           rig.assertWaits(() -> queue.put("item"), () -> rig.await(queue.async().take(time)));
         });
     rows.simulated(
+        "CoordinatedQueue.poll(Duration)",
+        (rig, time) -> {
+          CoordinatedQueue<String> queue = queue(rig, QueueOptions.DEFAULT);
+          rig.assertWaits(() -> queue.put("item"), () -> assertThat(queue.poll(time)).isPresent());
+        });
+    rows.simulated(
         "WorkQueue.submit(Object, ItemOptions, Duration)",
         (rig, time) -> {
           CoordinatedQueue<String> queue = queue(rig, QueueOptions.DEFAULT.withCapacity(1));

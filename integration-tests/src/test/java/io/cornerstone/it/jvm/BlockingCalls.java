@@ -2,6 +2,7 @@ package io.cornerstone.it.jvm;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Bytes;
@@ -56,6 +57,7 @@ final class BlockingCalls {
     addClient();
     addLocks();
     addWork();
+    addQueues();
     addData();
     addFuturesOfRecipes();
     return calls;
@@ -164,15 +166,6 @@ final class BlockingCalls {
           }
         });
     calls.put(
-        "queue",
-        name -> {
-          var queue = recipes.queue(name, TEXT);
-          queue.put("v");
-          queue.counts();
-          queue.deadLetters(1);
-          queue.onItem(1, item -> {}).close();
-        });
-    calls.put(
         "timers",
         name -> {
           recipes.timers(name, TEXT).set("k", DAILY, "v");
@@ -190,6 +183,33 @@ final class BlockingCalls {
           try (Coordinator other = Coordinator.of(client)) {
             other.lock(name).run(LONG, hold -> {});
           }
+        });
+  }
+
+  private void addQueues() {
+    calls.put(
+        "queue",
+        name -> {
+          var queue = recipes.queue(name, TEXT);
+          queue.put("v");
+          queue.counts();
+          queue.deadLetters(1);
+          queue.onItem(1, item -> {}).close();
+        });
+    calls.put(
+        "queue.take",
+        name -> {
+          var queue = recipes.queue(name, TEXT);
+          queue.put("v");
+          queue.take().close();
+        });
+    calls.put(
+        "queue.poll",
+        name -> {
+          var queue = recipes.queue(name, TEXT);
+          assertThat(queue.poll(Duration.ofMillis(1))).isEmpty();
+          queue.put("v");
+          queue.poll(LONG).orElseThrow().ack().join();
         });
   }
 
