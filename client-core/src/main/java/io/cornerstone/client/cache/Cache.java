@@ -43,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * {@link CacheState.Stale}; then it continues at the next revision. If that revision is compacted
  * meanwhile, the cache reads the range again and reports the difference to its listeners, marked as
  * {@link CacheChange#resynced()}. It does the same if the cluster was restored from a backup or has
- * lost its data; its revision, and those of its entries, may then go back.
+ * lost its data; its revision, and those of its entries, may then go back. To notice that, it
+ * compares its whole range with the cluster after each reconnection.
  *
  * <p><b>Freshness</b> is chosen for each read: see {@link Freshness}. A read that waits fails with
  * {@code DEADLINE_EXCEEDED} after {@link CacheOptions#readTimeout()}, or the call timeout.
@@ -447,14 +448,18 @@ public final class Cache<V> implements AutoCloseable {
     }
 
     @Override
-    public void resumed() {
+    public void resumed(long revision) {
+      List<Runnable> completions;
       synchronized (lock) {
-        proof.reconnected(!waiters.isEmpty());
+        proof.reconnected();
+        content.progress(revision);
         if (isFilled()) {
           moveTo(new CacheState.Current());
         }
+        completions = satisfied();
       }
       flush();
+      completions.forEach(Runnable::run);
       proof.pursue();
     }
 

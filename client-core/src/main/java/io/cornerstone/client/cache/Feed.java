@@ -7,7 +7,6 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.callback.Delays;
 import io.cornerstone.client.internal.history.HistoryBound;
-import io.cornerstone.client.internal.history.KeyVersion;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
@@ -17,17 +16,16 @@ import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.keys.CopyCheck;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +48,7 @@ final class Feed {
   private final Executor retries;
   private volatile boolean closed;
   private volatile @Nullable Watcher watcher;
-  private volatile Events events = new Events();
+  private volatile Events events;
 
   /** Receives the content. An exception of a method ends the feed. */
   interface Sink {
@@ -66,8 +64,8 @@ final class Feed {
     /** Changes are missing. A list is requested after this call. */
     void gap(Throwable cause);
 
-    /** Changes arrive again, without a gap. */
-    void resumed();
+    /** Changes arrive again. All changes up to this revision have arrived before. */
+    void resumed(long revision);
 
     /** The feed has ended with a failure. */
     void failed(Throwable cause);
@@ -84,11 +82,12 @@ final class Feed {
     this.retries =
         Delays.after(
             TimeUnit.MILLISECONDS.toNanos(RETRY_PAUSE_MILLIS), keyspace.callbackExecutor());
+    this.events = new Events();
   }
 
   /** Lists the range at the newest revision. */
   void list() {
-    new Pages(this::listed, this::listFailed).read(range, 0);
+    new Pages().read(range, 0);
   }
 
   /** Whether the watcher follows a history that has ended, and is about to report that. */
@@ -98,6 +97,7 @@ final class Feed {
 
   void close() {
     closed = true;
+    events.check.close();
     Watcher running = watcher;
     if (running != null) {
       running.close();
@@ -108,37 +108,8 @@ final class Feed {
    * Compares the content with the range of the cluster at the same revision, while the watcher
    * continues. Lists again if they differ, or if that revision cannot be read.
    */
-  void verify(long revision, Map<Bytes, KeyVersion> expected, Runnable whenEqual) {
-    verify(events, revision, expected, whenEqual);
-  }
-
-  private void verify(
-      Events of, long revision, Map<Bytes, KeyVersion> expected, Runnable whenEqual) {
-    Pages pages =
-        new Pages(
-            (kvs, at) -> {
-              if (kvs.size() == expected.size()
-                  && kvs.stream()
-                      .allMatch(kv -> KeyVersion.of(kv).equals(expected.get(kv.key())))) {
-                whenEqual.run();
-              } else {
-                String differs =
-                    "the cluster has another history: its keys at revision "
-                        + at
-                        + " differ from those of the cache";
-                if (of.abandon(new EtcdException(StatusCode.DATA_LOSS, null, differs))) {
-                  LOG.warn("{}; the cache lists again", differs);
-                }
-              }
-            },
-            cause -> {
-              if (cause instanceof EtcdException e && e.isTransient() && of == events) {
-                retries.execute(() -> verify(of, revision, expected, whenEqual));
-              } else {
-                of.abandon(cause);
-              }
-            });
-    pages.read(range, revision);
+  void verify(Supplier<CopyCheck.Snapshot<?>> content) {
+    events.check.request(content);
   }
 
   private void listed(List<KeyValue> kvs, long revision) {
@@ -193,13 +164,6 @@ final class Feed {
   /** Reads the range in pages at one revision. Reports nothing after the feed was closed. */
   private final class Pages {
     private final List<KeyValue> found = new ArrayList<>();
-    private final ObjLongConsumer<List<KeyValue>> whenDone;
-    private final Consumer<Throwable> whenFailed;
-
-    Pages(ObjLongConsumer<List<KeyValue>> whenDone, Consumer<Throwable> whenFailed) {
-      this.whenDone = whenDone;
-      this.whenFailed = whenFailed;
-    }
 
     void read(KeyRange rest, long revision) {
       if (closed) {
@@ -219,7 +183,7 @@ final class Feed {
                   return;
                 }
                 if (failure != null) {
-                  whenFailed.accept(Completions.unwrap(failure));
+                  listFailed(Completions.unwrap(failure));
                 } else {
                   // The first page decides the revision; later headers have the current one.
                   add(result, revision == 0 ? result.revision() : revision);
@@ -233,25 +197,26 @@ final class Feed {
         Bytes last = result.kvs().get(result.kvs().size() - 1).key();
         read(new KeyRange(KeyOrder.successor(last), range.rangeEnd()), revision);
       } else {
-        whenDone.accept(found, revision);
+        listed(found, revision);
       }
     }
   }
 
   private final class Events implements WatchListener {
     private final CompletableFuture<Watcher> own = new ParkingFuture<>();
+    private final CopyCheck check =
+        new CopyCheck(
+            keyspace,
+            range,
+            options.pageSize(),
+            retries,
+            (cause, isOtherHistory) -> abandon(cause));
     private volatile @Nullable Throwable abandoned;
 
-    /**
-     * Ends the watcher, so that a list follows its last call.
-     *
-     * @return whether it was the running one
-     */
-    boolean abandon(Throwable cause) {
-      boolean isRunning = events == this && watcher != null;
+    /** Ends the watcher, so that a list follows its last call. */
+    private void abandon(Throwable cause) {
       abandoned = cause;
       CompletableFuture<Void> unused = own.thenAccept(Watcher::close);
-      return isRunning;
     }
 
     @Override
@@ -274,7 +239,7 @@ final class Feed {
         return;
       }
       if (isConnected) {
-        sink.resumed();
+        sink.resumed(own.isDone() ? own.join().nextRevision() - 1 : 0);
       } else {
         String lost = "the connection that served the watch was lost";
         sink.stale(new EtcdException(StatusCode.UNAVAILABLE, null, lost));
@@ -283,6 +248,7 @@ final class Feed {
 
     @Override
     public void onClosed(WatchEnd end) {
+      check.close();
       if (closed) {
         return;
       }

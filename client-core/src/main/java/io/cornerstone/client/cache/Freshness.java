@@ -35,9 +35,10 @@ public sealed interface Freshness {
    * Includes all writes that were acknowledged before the read began. Sends one small request.
    *
    * <p>While the watch of the cache is disconnected, the cluster may be restored or lose its data,
-   * and then use the same revisions for other writes. The first such read after a reconnect, and
-   * those before it, therefore also wait until the cache has read its whole range and compared it
-   * with its content. If they differ, the cache lists again and reports the difference.
+   * and then use the same revisions for other writes. The cache therefore reads its whole range
+   * after a reconnection, and compares it with its content. If they differ, it lists again and
+   * reports the difference. These reads wait for that comparison, and cause one of their own while
+   * the watch is disconnected.
    *
    * <p>Until the client notices that the connection of the watch is lost, a read compares only
    * revisions and the number of keys. It may then miss another history.

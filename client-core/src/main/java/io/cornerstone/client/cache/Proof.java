@@ -1,8 +1,7 @@
 package io.cornerstone.client.cache;
 
-import io.cornerstone.client.Bytes;
 import io.cornerstone.client.internal.history.KeyVersion;
-import java.util.Map;
+import io.cornerstone.internal.keys.CopyCheck;
 
 /**
  * Decides whether the content of a cache is known to belong to the history of the cluster.
@@ -10,7 +9,7 @@ import java.util.Map;
  * <p>A digest has only revisions, which another history may use again. An open watch stream stays
  * in one history, so the content is in doubt only after the stream was lost, or after a
  * contradiction. The feed then {@linkplain Feed#verify compares} it with the cluster: at once after
- * a contradiction, otherwise when a read needs it. One comparison runs at a time.
+ * a reconnection or a contradiction, and without a stream when a read needs it.
  *
  * <p>Doubts are numbered. A comparison or a list removes those that arose before it began. The
  * state is guarded by the lock of the cache, which must not be held for {@link #request} and {@link
@@ -25,9 +24,10 @@ final class Proof {
   // The last doubt that concerns all reads.
   private long commonDoubt;
   private long wanted;
+  // The last doubt that a requested comparison covers.
+  private long requested;
   private long removed;
   private boolean isDisconnected;
-  private boolean isComparing;
 
   Proof(Object lock, CacheContent<?> content, Feed feed, Runnable whenProven) {
     this.lock = lock;
@@ -59,10 +59,10 @@ final class Proof {
   }
 
   /** Another stream serves the watcher. */
-  void reconnected(boolean areReadsWaiting) {
+  void reconnected() {
     synchronized (lock) {
       isDisconnected = false;
-      doubt(areReadsWaiting);
+      doubt(true);
     }
   }
 
@@ -71,7 +71,6 @@ final class Proof {
     synchronized (lock) {
       removed = lastDoubt;
       isDisconnected = false;
-      isComparing = false;
     }
   }
 
@@ -95,21 +94,24 @@ final class Proof {
     pursue();
   }
 
-  /** Starts a comparison if one is wanted. */
+  /** Requests a comparison if one is wanted. */
   void pursue() {
-    long upTo;
-    long revision;
-    Map<Bytes, KeyVersion> expected;
     synchronized (lock) {
-      revision = content.revision();
-      if (isComparing || removed >= wanted || content.awaitsList() || revision == 0) {
+      boolean isCovered = Math.max(removed, requested) >= wanted;
+      if (isCovered || content.awaitsList() || content.revision() == 0) {
         return;
       }
-      isComparing = true;
-      upTo = lastDoubt;
-      expected = content.copyVersions();
+      requested = lastDoubt;
     }
-    feed.verify(revision, expected, () -> proven(upTo));
+    feed.verify(this::snapshot);
+  }
+
+  private CopyCheck.Snapshot<KeyVersion> snapshot() {
+    synchronized (lock) {
+      long upTo = lastDoubt;
+      return new CopyCheck.Snapshot<>(
+          content.revision(), content.copyVersions(), KeyVersion::of, () -> proven(upTo));
+    }
   }
 
   private void doubt(boolean isUrgent) {
@@ -122,9 +124,7 @@ final class Proof {
   private void proven(long upTo) {
     synchronized (lock) {
       removed = Math.max(removed, upTo);
-      isComparing = false;
     }
     whenProven.run();
-    pursue();
   }
 }

@@ -1,4 +1,7 @@
-/** Arithmetic on keys, for the client, the recipes and the tools. Not part of the API. */
+/**
+ * Arithmetic on keys and the comparison of their copies, for the client, the recipes and the tools.
+ * Not part of the API.
+ */
 @NullMarked
 package io.cornerstone.internal.keys;
 

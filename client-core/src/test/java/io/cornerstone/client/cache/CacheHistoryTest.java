@@ -12,6 +12,7 @@ import io.cornerstone.client.fake.FakeWatch;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,19 +99,26 @@ class CacheHistoryTest {
   @Test
   void listsAgainIfTheRevisionOfTheContentIsCompacted() {
     wipeAndWrite("d/k", "other");
-    reconnect();
-    var read = cache.get("d/k", Freshness.linearizable()).thenApply(CacheHistoryTest::value);
     store.kv.failNext(new CompactedException(StatusCode.OUT_OF_RANGE, 2, "compacted"));
-    store.steps.run();
-    assertThat(read).isCompletedWithValue("new");
+    reconnect();
+    assertThat(read()).isCompletedWithValue("new");
+  }
+
+  @Test
+  void listsAgainIfTheRevisionOfTheContentIsNotReached() {
+    store.kv.wipe();
+    store.kv.failNext(new EtcdException(StatusCode.OUT_OF_RANGE, EtcdError.FUTURE_REV, "future"));
+    reconnect();
+    assertThat(changes).containsExactly("d/k=none resynced");
   }
 
   @Test
   void failsIfTheRangeMayNotBeReadAnyMore() {
-    reconnect();
+    watch.onConnectionChange(false);
     var read = cache.get("d/k", Freshness.linearizable());
     store.kv.failNext(new EtcdException(StatusCode.PERMISSION_DENIED, null, "denied"));
     store.kv.failNext(new EtcdException(StatusCode.PERMISSION_DENIED, null, "denied"));
+    watch.onConnectionChange(true);
     store.steps.run();
     assertThat(read).isCompletedExceptionally();
     assertThat(cache.state()).isInstanceOf(CacheState.Failed.class);
@@ -120,7 +128,7 @@ class CacheHistoryTest {
   void paysOneListForAReconnectAndKeepsItsWatcher() {
     assertThat(read()).isCompletedWithValue("old");
     reconnect();
-    assertThat(store.kv.gets).containsExactly("d/k at 0");
+    assertThat(store.kv.gets).containsExactly("d/k at 0", "d/ at 2");
 
     store.kv.write("d/k", "next");
     List<CompletableFuture<String>> reads = List.of(read(), read());

@@ -176,7 +176,7 @@ class FeedTest {
     }
 
     @Override
-    public void resumed() {
+    public void resumed(long revision) {
       calls.add("resumed");
     }
 

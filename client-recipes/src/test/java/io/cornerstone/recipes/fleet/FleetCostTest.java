@@ -111,6 +111,7 @@ class FleetCostTest {
     Limit ofSemaphore = new Limit(4, 0, 2, 0, 0, FRONT_OF_SEMAPHORE);
     Limit ofConsumer = flat(32, 70);
     Limit ofLine = flat(6, 10);
+    Limit ofTimers = flat(7, 10); // They also compare their copy of the clock marks.
     return Stream.of(
         new Row(LOCK, flat(5, 4), flat(12, 8), ofLock),
         new Row(SEMAPHORE, flat(10, 25), flat(14, 25), ofSemaphore),
@@ -121,8 +122,8 @@ class FleetCostTest {
         // A read returns the deliveries that the others have begun since the last one.
         new Row(QUEUE_WITH_BACKLOG, new Limit(12, 0, 100, 0, 300, Front.NONE), ofConsumer, ofLine),
         new Row(DELAYED_ITEMS, flat(13, 200), ofConsumer, ofLine),
-        new Row(TIMERS, flat(7, 200), ofConsumer, ofLine),
-        new Row(TIMERS_OF_ONE_LANE, flat(13, 200), ofConsumer, ofLine),
+        new Row(TIMERS, flat(7, 200), ofConsumer, ofTimers),
+        new Row(TIMERS_OF_ONE_LANE, flat(13, 200), ofConsumer, ofTimers),
         new Row(RATE_LIMITER, flat(3, 0), ofSession, ofSession),
         new Row(COUNTER, flat(3, 0), ofSession, ofSession),
         new Row(ONCE, flat(9, 10), ofSession, ofSession),

@@ -197,6 +197,16 @@ final class WatcherHandle implements Watcher, HistoryBound {
     }
   }
 
+  /** All events below this revision have been delivered. Returns false if the watcher is closed. */
+  private boolean passOver(long next) {
+    synchronized (tasks) {
+      if (!closed) {
+        nextRevision = Math.max(nextRevision, next);
+      }
+      return !closed;
+    }
+  }
+
   private void deliverUnit(WatchBatch unit) {
     if (beginUnit(unit)) {
       listener.onEvents(unit);
@@ -258,10 +268,15 @@ final class WatcherHandle implements Watcher, HistoryBound {
         });
   }
 
+  /** During the call, the next revision is at least the one where the watcher resumes. */
   void onConnectionChange(boolean isConnected) {
+    long resumesAt;
+    synchronized (tasks) {
+      resumesAt = received;
+    }
     tasks.execute(
         () -> {
-          if (!closed) {
+          if (passOver(resumesAt)) {
             listener.onConnectionChange(isConnected);
           }
         });

@@ -14,6 +14,7 @@ import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.keys.CopyCheck;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -23,19 +24,22 @@ import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a local copy of the keys in a range: starts a watcher, lists the keys, and applies the
  * later events. Continues after lost connections, and starts again after a compaction or a restore.
- * Ends if the client is closed, and by default if the cluster refuses a request.
+ * Ends if the client is closed, and by default if the cluster refuses a request. After each
+ * reconnection, a {@link CopyCheck} looks for a restore that the client has not noticed.
  *
  * <p>The watcher comes first for the reason that {@link KeyWatch} gives. One thread at a time owns
  * the copy: first that of the list, then that of the watcher. The listener runs on it, so a slow
@@ -48,6 +52,8 @@ public final class RangeFollower implements Registration {
 
   /** How many events may wait for the first call of the listener, which holds no watcher back. */
   private static final int EARLY_EVENTS_MAX = 10_000;
+
+  private static final int COMPARED_PAGE_SIZE = 1_000;
 
   private final Client client;
   private final KeyRange range;
@@ -172,6 +178,7 @@ public final class RangeFollower implements Registration {
     Events events = new Events(own);
     watcher.put(own);
     Watcher started = client.watch().range(range).listen(new WatchRetry(client, events));
+    events.started = started;
     own.put(started::close);
     // If the watcher is refused, the read names the cause more exactly.
     var unused =
@@ -233,6 +240,16 @@ public final class RangeFollower implements Registration {
     private final CompletableFuture<Void> listed = new ParkingFuture<>();
     private CompletableFuture<Void> lastCall = listed; // Only the calls of the watcher use it.
     private final Registration own;
+    private final CopyCheck check =
+        new CopyCheck(
+            client,
+            range,
+            COMPARED_PAGE_SIZE,
+            retry -> Environment.of(client).after(Backoff.about(PAUSE_FIRST, client), retry),
+            this::onOutdated);
+    private volatile @Nullable Watcher started; // Set before the list is requested.
+    private volatile boolean isOutdated;
+    private volatile boolean isOtherHistory;
     private long listedAt;
     private int earlyEvents;
 
@@ -301,9 +318,36 @@ public final class RangeFollower implements Registration {
     }
 
     @Override
+    public void onConnectionChange(boolean isConnected) {
+      Watcher resumed = started;
+      if (isConnected && resumed != null) {
+        long delivered = resumed.nextRevision() - 1;
+        afterList(() -> compareAt(Math.max(listedAt, delivered)));
+      }
+    }
+
+    private void compareAt(long revision) {
+      var snapshot = new CopyCheck.Snapshot<>(revision, new HashMap<>(keys), kv -> kv, () -> {});
+      check.request(() -> snapshot);
+    }
+
+    /** Ends the watcher, so that a list follows its last call. */
+    private void onOutdated(Throwable cause, boolean isProven) {
+      isOtherHistory = isProven;
+      isOutdated = true;
+      own.close();
+    }
+
+    @Override
     public void onClosed(WatchEnd end) {
-      if (end instanceof WatchEnd.Refused refused && refused.isHistoryChange()) {
+      check.close();
+      if (isOtherHistory
+          || (end instanceof WatchEnd.Refused refused && refused.isHistoryChange())) {
         afterList(listener::onOtherHistory);
+      }
+      if (isOutdated) {
+        afterList(() -> list());
+        return;
       }
       if (isOverrun()) {
         LOG.warn(
