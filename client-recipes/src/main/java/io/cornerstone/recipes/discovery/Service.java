@@ -25,8 +25,8 @@ import io.cornerstone.recipes.session.SessionKeeper;
  * }</pre>
  *
  * <p>An instance that dies disappears when its session ends. For service {@code a}, each key under
- * {@code a/} is an instance, including keys written by other tools, but not those of other recipes.
- * Thread-safe.
+ * {@code a/} is an instance, including keys written by other tools, but not those of other recipes
+ * or of the service {@code a/b}. Thread-safe.
  *
  * @param <T> the type of the description of an instance, such as its address
  */

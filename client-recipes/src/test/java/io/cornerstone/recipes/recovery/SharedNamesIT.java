@@ -104,7 +104,7 @@ class SharedNamesIT {
     assertThat(anna.lock("billing/17").asLock().tryLock()).isTrue();
 
     assertThat(bert.service("billing", Codec.UTF8).instances())
-        .containsExactlyInAnyOrder("a:1", "a:2", "a:3");
+        .containsExactlyInAnyOrder("a:1", "a:3");
   }
 
   @Test

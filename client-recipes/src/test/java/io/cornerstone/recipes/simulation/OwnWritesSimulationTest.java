@@ -44,13 +44,15 @@ class OwnWritesSimulationTest {
   }
 
   @Test
-  void aServiceWithAShorterNameShowsEachChangeToo() {
+  void aServiceWithAShorterNameShowsNoChange() {
     Pair.run(
         pair -> {
           CoordinatedService<String> all = pair.anna.service("api", Codec.UTF8);
           CoordinatedService<String> second = pair.anna.service("api/v2", Codec.UTF8);
           for (int round = 0; round < 30; round++) {
-            changeAndLook(second, all);
+            CoordinatedEntry<String> entry = second.register("a:1");
+            assertThat(all.instances()).isEmpty();
+            entry.close();
           }
         });
   }

@@ -155,7 +155,7 @@ class SelfDescriptionIT {
           .join();
 
       try (ServiceView<String> all = new Service<>(client, "orders", Codec.UTF8).discover()) {
-        assertThat(all.ready().join().instances()).containsExactly("10.0.0.7:8080");
+        assertThat(all.ready().join().instances()).isEmpty();
       }
     }
   }

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 public final class ServiceKeys {
   private static final String SUFFIX = "-?[0-9a-f]{1,16}-[0-9]+";
   private static final Pattern OWN_NAME = Pattern.compile(SUFFIX);
+  private static final Pattern NESTED_NAME = Pattern.compile(".*/" + SUFFIX, Pattern.DOTALL);
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
 
   /** A port, an IPv4 address, a URL, or a field with one of these. */
@@ -53,7 +54,8 @@ public final class ServiceKeys {
   }
 
   /**
-   * A view can follow the members of a group with the same name.
+   * A view can follow the members of a group with the same name. A service with a longer name is
+   * another recipe.
    *
    * @param note that of the key, if it has one
    */
@@ -61,11 +63,12 @@ public final class ServiceKeys {
     String name = nameOf(kv);
     if (note.isPresent()) {
       RecipeKind kind = note.get().kind();
-      return kind != RecipeKind.SERVICE && (kind != RecipeKind.GROUP || name.contains("/"));
+      return name.contains("/") || (kind != RecipeKind.SERVICE && kind != RecipeKind.GROUP);
     }
     String value = kv.value().utf8();
     Bytes below = kv.key().substring(prefix.size());
     return Note.of(kv).isPresent()
+        || isOfLongerName(kv)
         || (!hasOwnName(kv) && QueueKeys.isOfAnyQueue(kv))
         || PartitionKeys.nameOf(below).isPresent()
         || TimerKeys.of(below).isPresent()
@@ -75,6 +78,16 @@ public final class ServiceKeys {
             .anyMatch(
                 shape ->
                     shape.name().matcher(name).matches() && shape.value().matcher(value).matches());
+  }
+
+  /**
+   * Whether a session has written the key for a longer name. The lease must match, since another
+   * tool's key {@code eu/db-1} has the same form.
+   */
+  private boolean isOfLongerName(KeyValue kv) {
+    return NESTED_NAME.matcher(nameOf(kv)).matches()
+        && !kv.lease().isNone()
+        && kv.lease().equals(ContenderNames.leaseInName(kv.key()));
   }
 
   /** Such a key still counts, since other tools register a port or a weight in the same way. */

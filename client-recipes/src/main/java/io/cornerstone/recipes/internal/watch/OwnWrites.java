@@ -5,7 +5,6 @@ import com.google.common.collect.SetMultimap;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -39,13 +38,7 @@ public final class OwnWrites {
     byPrefix.remove(prefix, listener);
   }
 
-  /** The service {@code a} also has the instances of {@code a/b}. */
   public synchronized List<Listener> listenersOf(Bytes prefix) {
-    String text = prefix.utf8();
-    List<Listener> found = new ArrayList<>();
-    for (int slash = text.indexOf('/'); slash >= 0; slash = text.indexOf('/', slash + 1)) {
-      found.addAll(byPrefix.get(Bytes.of(text.substring(0, slash + 1))));
-    }
-    return found;
+    return List.copyOf(byPrefix.get(prefix));
   }
 }
