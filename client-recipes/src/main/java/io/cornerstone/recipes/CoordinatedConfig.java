@@ -33,9 +33,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In an outage, or if the stored value is invalid, a new lookup has the last value of the
  * coordinator's copy with the same key, codec object and default. If that copy was closed as idle,
- * or was itself opened in an outage, the lookup has the default. An idle object has its own last
- * value, unless another object has opened the copy again, which it then shares. If the key was
- * deleted since that last value, an invalid one gives the default.
+ * a lookup has the default in an outage, and throws for an invalid value. An idle object has its
+ * own last value, unless another object has opened the copy again, which it then shares. If the key
+ * was deleted since that last value, an invalid one gives the object the default, and a lookup
+ * throws.
  *
  * @param <T> the type of the configuration
  */
@@ -58,7 +59,7 @@ public final class CoordinatedConfig<T> implements Supplier<T> {
     return new CoordinatedConfig<>(Follower.open(context, "configuration", key, identity, source));
   }
 
-  /** The last valid value, or the default while the key is absent or unknown. */
+  /** The last valid value, or the default while the key is absent or unknown. Never throws. */
   @Override
   public T get() {
     return config.get();
@@ -95,7 +96,12 @@ public final class CoordinatedConfig<T> implements Supplier<T> {
 
     @Override
     public CompletableFuture<?> ready(LiveConfig<T> config) {
-      return config.ready();
+      return ConfigAccess.get().answered(config);
+    }
+
+    @Override
+    public void requireValid(LiveConfig<T> config) {
+      ConfigAccess.get().requireValid(config);
     }
 
     /** Once it is ready, the recipe tries again by itself. */

@@ -335,8 +335,11 @@ public final class Coordinator implements AutoCloseable {
 
   /**
    * Follows the configuration in a key. Waits for a stored value at most for one call timeout. The
-   * default applies until a valid value is known, also from an {@linkplain CoordinatedConfig
-   * earlier lookup}, and while the key does not exist.
+   * default applies while the key does not exist. After a start in an outage, it also applies until
+   * a valid value is known.
+   *
+   * @throws IllegalStateException if the stored value is invalid, and no {@linkplain
+   *     CoordinatedConfig earlier lookup} has a valid one
    */
   public <T> CoordinatedConfig<T> config(String key, Codec<T> codec, T defaultValue)
       throws InterruptedException {

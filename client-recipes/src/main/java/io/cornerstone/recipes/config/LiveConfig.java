@@ -74,6 +74,16 @@ public final class LiveConfig<T> implements AutoCloseable {
             config.lastValid = earlier == null ? null : earlier.lastValid;
             return config.start(client);
           }
+
+          @Override
+          public CompletableFuture<?> answered(LiveConfig<?> config) {
+            return config.answered.copy();
+          }
+
+          @Override
+          public void requireValid(LiveConfig<?> config) {
+            config.requireValid();
+          }
         });
   }
 
@@ -82,14 +92,27 @@ public final class LiveConfig<T> implements AutoCloseable {
   private final @Nullable Path lastGood;
   private final @Nullable T defaultValue;
   private final ChangeListeners<T> listeners;
-  private final CompletableFuture<LiveConfig<T>> ready = new ParkingFuture<>();
+  private final CompletableFuture<LiveConfig<T>> answered = new ParkingFuture<>();
   private final Slot follower = new Slot();
   private volatile @Nullable T value; // Null before the first valid value.
   private @Nullable KeyValue version; // The last one that was received.
   private volatile @Nullable Valid<T> lastValid; // At first that of an earlier copy.
 
-  /** A key that is deleted and put again has another create revision. */
-  private record Valid<T>(T value, long createRevision) {}
+  /** The failure of the codec, while the default hides a stored value. */
+  private volatile @Nullable Throwable invalid;
+
+  /**
+   * A key that is deleted and put again has another create revision.
+   *
+   * @param createRevision {@link #ABSENT} if the value is the default of a key that did not exist
+   */
+  private record Valid<T>(T value, long createRevision) {
+    static final long ABSENT = 0;
+
+    boolean standsInFor(KeyValue kv) {
+      return createRevision == ABSENT || createRevision == kv.createRevision();
+    }
+  }
 
   private LiveConfig(
       Client client,
@@ -135,9 +158,9 @@ public final class LiveConfig<T> implements AutoCloseable {
   }
 
   /**
-   * Starts to follow a key that need not exist. The default is in use while the key does not exist,
-   * and if its first value is invalid. The configuration is {@linkplain #ready ready} once the
-   * cluster has responded, so the default never hides a stored value.
+   * Starts to follow a key that need not exist. The default is in use while the key does not exist.
+   * The configuration is {@linkplain #ready ready} once the cluster has responded, so the default
+   * never hides a stored value.
    *
    * @param name the key that holds the configuration; not empty
    */
@@ -151,9 +174,28 @@ public final class LiveConfig<T> implements AutoCloseable {
    * Completes with this object once there is a good value, from the cluster or from the file. Fails
    * if the cluster refuses to serve the key before that, or this object is closed. To limit the
    * wait, use {@link CompletableFuture#orTimeout}.
+   *
+   * <p>With a default, it fails with {@link IllegalStateException} if the stored value is invalid
+   * and no valid one is known. This object then has the default, and follows the key until it is
+   * closed. A later call succeeds once the key is corrected.
    */
   public CompletableFuture<LiveConfig<T>> ready() {
-    return ready.copy();
+    return answered.thenApply(
+        config -> {
+          requireValid();
+          return config;
+        });
+  }
+
+  private void requireValid() {
+    Throwable cause = invalid;
+    if (cause != null) {
+      throw new IllegalStateException(
+          "the stored configuration "
+              + key.utf8()
+              + " is invalid, and no valid one is known; store a valid value, or delete the key to use the default",
+          cause);
+    }
   }
 
   /**
@@ -185,14 +227,14 @@ public final class LiveConfig<T> implements AutoCloseable {
   public void close() {
     follower.close();
     listeners.close();
-    ready.cancel(false);
+    answered.cancel(false);
   }
 
   private void load(Path file) {
     try {
       if (Files.exists(file)) {
         value = decode(Bytes.of(Files.readAllBytes(file)));
-        ready.complete(this);
+        answered.complete(this);
       }
     } catch (Throwable e) {
       LOG.warn("the saved configuration cannot be read: {}", file, e);
@@ -215,9 +257,9 @@ public final class LiveConfig<T> implements AutoCloseable {
     try {
       decoded = decode(kv.value());
     } catch (Throwable e) {
-      LOG.warn("the new configuration is invalid; the previous one stays in use: key={}", key, e);
+      LOG.warn("the stored configuration is invalid, and is not used: key={}", key, e);
       if (value == null) {
-        startWithInvalid(kv);
+        startWithInvalid(kv, e);
       }
       return;
     }
@@ -225,16 +267,17 @@ public final class LiveConfig<T> implements AutoCloseable {
       save(lastGood, kv.value());
     }
     lastValid = new Valid<>(decoded, kv.createRevision());
-    use(decoded);
+    use(decoded, null);
   }
 
   /** The value of an earlier copy stands in, unless the key was deleted since. */
-  private void startWithInvalid(KeyValue kv) {
+  private void startWithInvalid(KeyValue kv, Throwable cause) {
     Valid<T> earlier = lastValid;
-    if (earlier != null && earlier.createRevision() == kv.createRevision()) {
-      use(earlier.value());
-    } else {
-      useDefault();
+    if (earlier != null && earlier.standsInFor(kv)) {
+      use(earlier.value(), null);
+    } else if (defaultValue != null) {
+      lastValid = null;
+      use(defaultValue, cause);
     }
   }
 
@@ -243,19 +286,23 @@ public final class LiveConfig<T> implements AutoCloseable {
   }
 
   private void useDefault() {
-    lastValid = null;
     if (defaultValue != null) {
-      use(defaultValue);
+      lastValid = new Valid<>(defaultValue, Valid.ABSENT);
+      use(defaultValue, null);
     }
   }
 
-  private void use(T decoded) {
+  /**
+   * @param hidden why the stored value is invalid, if the default takes its place
+   */
+  private void use(T decoded, @Nullable Throwable hidden) {
     boolean isNew = !decoded.equals(value);
     value = decoded;
+    invalid = hidden;
     if (isNew) {
       listeners.report(decoded);
     }
-    ready.complete(
+    answered.complete(
         this); // Last, so that listeners that are added afterwards do not receive this value.
   }
 
@@ -283,7 +330,7 @@ public final class LiveConfig<T> implements AutoCloseable {
 
     @Override
     public void onEnded(EtcdException cause) {
-      if (!ready.completeExceptionally(cause)) {
+      if (!answered.completeExceptionally(cause)) {
         LOG.warn("changes of the configuration are no longer received", cause);
       }
     }

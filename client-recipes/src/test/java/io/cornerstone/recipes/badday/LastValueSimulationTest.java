@@ -237,7 +237,7 @@ class LastValueSimulationTest {
   }
 
   @Test
-  void aFreshLookupOfAnIdleNameGetsTheDefaultAndAWakingObjectSharesIt() {
+  void aFreshLookupOfAnIdleNameThrowsAndLeavesAWakingObjectItsValue() {
     run(
         scene -> {
           scene.crowd();
@@ -246,8 +246,8 @@ class LastValueSimulationTest {
           scene.site.pass(IDLE_SECONDS);
           scene.put("bad");
 
-          assertThat(scene.lookUp().get()).isEqualTo(DEFAULT);
-          assertThat(scene.get(idle)).isEqualTo(DEFAULT);
+          assertThatThrownBy(scene::lookUp).isInstanceOf(IllegalStateException.class);
+          assertThat(scene.get(idle)).isEqualTo(8);
         });
   }
 
@@ -290,8 +290,8 @@ class LastValueSimulationTest {
           CoordinatedConfig<Long> idle = scene.lookUp();
           scene.site.pass(IDLE_SECONDS);
           scene.delete(NAME);
-          scene.put("bad");
           CoordinatedConfig<Long> fresh = scene.lookUp();
+          scene.put("bad");
           fresh.onChange(calls::add);
           scene.get(idle);
           scene.site.pass(1);
@@ -388,7 +388,7 @@ class LastValueSimulationTest {
           scene.put("bad");
 
           assertThat(scene.get(idle)).isEqualTo(DEFAULT);
-          assertThat(scene.lookUp().get()).isEqualTo(DEFAULT);
+          assertThatThrownBy(scene::lookUp).isInstanceOf(IllegalStateException.class);
         });
   }
 
@@ -418,13 +418,11 @@ class LastValueSimulationTest {
           scene.lookUp();
           scene.put("bad");
           Codec<Long> other = Codec.of(DECIMAL::encode, DECIMAL::decode);
-          CoordinatedConfig<Long> config = scene.app.coordinator.config(NAME, other, DEFAULT);
-          config.onChange(calls::add);
 
-          assertThat(config.get()).isEqualTo(DEFAULT);
-          assertThat(scene.app.coordinator.config(NAME, DECIMAL, 5L).get()).isEqualTo(5);
-          scene.delete(NAME);
-          assertThat(calls).isEmpty();
+          assertThatThrownBy(() -> scene.app.coordinator.config(NAME, other, DEFAULT))
+              .isInstanceOf(IllegalStateException.class);
+          assertThatThrownBy(() -> scene.app.coordinator.config(NAME, DECIMAL, 5L))
+              .isInstanceOf(IllegalStateException.class);
         });
   }
 

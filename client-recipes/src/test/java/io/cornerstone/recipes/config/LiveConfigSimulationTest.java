@@ -24,8 +24,8 @@ class LiveConfigSimulationTest {
           world.await(client.kv().delete("k"));
           world.await("the default", () -> config.get() == 1);
           world.await(client.kv().put("k", "no number"));
-          var late = LiveConfig.openWithDefault(client, "k", Codec.DECIMAL, 3L);
-          assertThat(world.await(late.ready()).get()).isEqualTo(3);
+          world.await(client.kv().put("k", "3"));
+          world.await("the next valid value", () -> config.get() == 3);
         });
   }
 }

@@ -6,10 +6,11 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.config.LiveConfig;
 import java.lang.invoke.MethodHandles;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a {@link LiveConfig} with an argument that its public API lacks. That class registers the
+ * The operations of a {@link LiveConfig} that its public API lacks. That class registers the
  * implementation when it is initialized.
  */
 public abstract class ConfigAccess {
@@ -38,4 +39,10 @@ public abstract class ConfigAccess {
    */
   public abstract <T> LiveConfig<T> open(
       Client client, String name, Codec<T> codec, T defaultValue, @Nullable LiveConfig<T> earlier);
+
+  /** As {@link LiveConfig#ready}, but an invalid value does not fail it. */
+  public abstract CompletableFuture<?> answered(LiveConfig<?> config);
+
+  /** Throws {@link IllegalStateException} if the default hides an invalid stored value. */
+  public abstract void requireValid(LiveConfig<?> config);
 }

@@ -49,8 +49,16 @@ public final class Follower<V, T> {
     LiveCopy<V, T> earlier = context.states().<LiveCopy<V, T>>shared(key).orElse(null);
     LiveCopy<V, T> first = LiveCopy.open(context.client(), kind + " " + name, source, earlier);
     context.waits().settleRead(first.answered(), first);
+    try {
+      source.requireValid(first.recipe());
+    } catch (RuntimeException e) {
+      first.close();
+      throw e;
+    }
     Follower<V, T> follower = new Follower<>(context, key, source, first);
     follower.handle.adopt(first, first.read().isDone(), WEIGHT + name.length());
+    // A copy that was opened in an outage serves later lookups once it has read its keys.
+    var unused = first.read().thenRun(follower.handle::shareIfAbsent);
     return follower;
   }
 

@@ -83,6 +83,9 @@ public final class LiveCopy<V, T> implements Registration {
     /** Completes when the recipe has read its keys; fails if the cluster refuses that. */
     CompletableFuture<?> ready(V recipe);
 
+    /** Throws if the recipe has read a value that a new lookup must not start with. */
+    default void requireValid(V recipe) {}
+
     /** Fails when the recipe gives up. */
     CompletableFuture<?> ended(V recipe);
 

@@ -234,6 +234,16 @@ public final class SharedStates {
       }
     }
 
+    /** Offers an adopted state to the other handles, unless they share one already. */
+    public void shareIfAbsent() {
+      synchronized (lock) {
+        Entry<V> own = last;
+        if (own != null && own.isOpen) {
+          byKey.putIfAbsent(key, own);
+        }
+      }
+    }
+
     /** The state, without opening it. */
     public Optional<V> ifOpen() {
       return Optional.ofNullable(last).filter(entry -> entry.isOpen).map(entry -> entry.state);
