@@ -5,9 +5,11 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.StatusCode;
@@ -16,6 +18,7 @@ import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceRegistration;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.cluster.TestCluster;
+import io.cornerstone.testkit.fault.FaultProxy;
 import io.cornerstone.testkit.junit.Isolation;
 import io.cornerstone.testkit.junit.WithCluster;
 import io.grpc.Grpc;
@@ -64,6 +67,44 @@ class ServiceNameResolverIT {
     } finally {
       channel.shutdownNow();
       NameResolverRegistry.getDefaultRegistry().deregister(provider);
+    }
+  }
+
+  @Test
+  void theDefaultPolicyCallsOneInstanceAndFailsWithoutAny(TestCluster cluster, Client client) {
+    ServiceNameResolverProvider provider = new ServiceNameResolverProvider(client);
+    NameResolverRegistry.getDefaultRegistry().register(provider);
+    ManagedChannel channel =
+        Grpc.newChannelBuilder("etcd:///services/two", InsecureChannelCredentials.create()).build();
+    try (FaultProxy first = FaultProxy.before(cluster.endpoints().get(0));
+        FaultProxy second = FaultProxy.before(cluster.endpoints().get(0))) {
+      for (var instance : Map.of("1", first, "2", second).entrySet()) {
+        Endpoint address = Endpoint.of(URI.create(instance.getValue().endpoint()).getAuthority());
+        Bytes key = Bytes.of("services/two/" + instance.getKey());
+        client.kv().put(key, Endpoint.CODEC.encode(address)).join();
+      }
+      for (int i = 0; i < 10; i++) {
+        assertThat(call(channel)).isEqualTo(Status.Code.OK);
+      }
+      assertThat(List.of(first.connections(), second.connections())).containsExactly(1, 0);
+
+      client.kv().delete(KeyRange.prefix("services/two/")).join();
+      cluster.await("a failed call", () -> call(channel) == Status.Code.UNAVAILABLE);
+    } finally {
+      channel.shutdownNow();
+      NameResolverRegistry.getDefaultRegistry().deregister(provider);
+    }
+  }
+
+  private static Status.Code call(ManagedChannel channel) {
+    try {
+      var unused =
+          KVGrpc.newBlockingStub(channel)
+              .withDeadlineAfter(30, SECONDS)
+              .range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());
+      return Status.Code.OK;
+    } catch (StatusRuntimeException e) {
+      return e.getStatus().getCode();
     }
   }
 
