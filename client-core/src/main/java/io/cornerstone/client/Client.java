@@ -6,7 +6,6 @@ import io.cornerstone.client.auth.Auth;
 import io.cornerstone.client.cluster.Cluster;
 import io.cornerstone.client.election.ElectionService;
 import io.cornerstone.client.internal.GrpcClient;
-import io.cornerstone.client.internal.address.PlainEndpoints;
 import io.cornerstone.client.lock.LockService;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.observe.ClientObserver;
@@ -66,14 +65,15 @@ public interface Client extends Keyspace, AutoCloseable {
   /**
    * Creates a client with this configuration.
    *
-   * @throws IllegalArgumentException if the TLS files cannot be used, or an endpoint is a Unix
-   *     socket on a platform without support for them
+   * @throws IllegalArgumentException if the TLS files cannot be used, {@linkplain
+   *     ClientConfig#withTls no endpoint uses them}, or an endpoint is a Unix socket on a platform
+   *     without support for them
    * @throws IllegalStateException if the application's gRPC or protobuf jars cannot work; the
    *     message names their versions and the fix
    */
   static Client connect(ClientConfig config) {
     requireNonNull(config, "config");
-    PlainEndpoints.warn(config.endpoints(), config.tls(), !config.memberSyncInterval().isZero());
+    config.requireTlsUsed();
     return GrpcClient.start(config);
   }
 

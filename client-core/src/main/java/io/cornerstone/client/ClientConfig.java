@@ -6,6 +6,7 @@ import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.transport.FixedToken;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.PasswordFile;
+import io.cornerstone.internal.input.PlainEndpoints;
 import io.cornerstone.internal.input.TokenText;
 import io.cornerstone.internal.text.Durations;
 import java.io.UncheckedIOException;
@@ -54,6 +55,8 @@ public final class ClientConfig {
   private final @Nullable Duration tokenTtl;
   private final int watchStreamsMax;
   private final String keyPrefix;
+  private final String endpointsName;
+  private final List<String> tlsNames;
 
   private ClientConfig(ConfigDraft draft) {
     endpoints = draft.endpoints;
@@ -72,6 +75,8 @@ public final class ClientConfig {
     tokenTtl = draft.tokenTtl;
     watchStreamsMax = draft.watchStreamsMax;
     keyPrefix = draft.keyPrefix;
+    endpointsName = draft.endpointsName;
+    tlsNames = draft.tlsNames;
   }
 
   private ConfigDraft draft() {
@@ -92,7 +97,22 @@ public final class ClientConfig {
     draft.tokenTtl = tokenTtl;
     draft.watchStreamsMax = watchStreamsMax;
     draft.keyPrefix = keyPrefix;
+    draft.endpointsName = endpointsName;
+    draft.tlsNames = tlsNames;
     return draft;
+  }
+
+  /** Sets the names that a file or the environment has for the endpoints and the TLS settings. */
+  ClientConfig withNames(String endpointsName, List<String> tlsNames) {
+    ConfigDraft draft = draft();
+    draft.endpointsName = endpointsName;
+    draft.tlsNames = tlsNames;
+    return new ClientConfig(draft);
+  }
+
+  /** Runs when a client connects, since a program may set endpoints and TLS in any order. */
+  void requireTlsUsed() {
+    PlainEndpoints.requireTlsUsed(endpoints, endpointsName, tlsNames);
   }
 
   /**
@@ -205,6 +225,7 @@ public final class ClientConfig {
     }
     Endpoints.requireWholeLogins(draft.endpoints); // Spring has split its list at each comma.
     draft.endpoints.forEach(EndpointSpec::parse);
+    draft.endpointsName = ConfigDraft.ENDPOINTS_CALL;
     return new ClientConfig(draft);
   }
 
@@ -333,11 +354,14 @@ public final class ClientConfig {
   /**
    * Sets the files for TLS connections. With a CA, a certificate, a server name or a secret,
    * endpoints without a scheme and {@code srv} endpoints always use TLS. {@code http} and {@code
-   * dns} endpoints never do, and a client that has no other kind logs a warning.
+   * dns} endpoints never do. If no endpoint uses TLS, {@link Client#connect(ClientConfig)} throws,
+   * unless all are loopback or Unix sockets. Loopback is {@code localhost}, or an address such as
+   * {@code 127.0.0.1} or {@code [::1]}.
    */
   public ClientConfig withTls(TlsFiles tls) {
     ConfigDraft draft = draft();
     draft.tls = requireNonNull(tls, "tls");
+    draft.tlsNames = tls.equals(TlsFiles.DEFAULT) ? List.of() : List.of("ClientConfig.withTls");
     return new ClientConfig(draft);
   }
 
@@ -346,8 +370,9 @@ public final class ClientConfig {
    * replaces its endpoints by the client URLs of the members. Zero, the default, disables it.
    *
    * <p>The client adopts a list only if a member on it answers. If all configured endpoints are
-   * encrypted, it adopts encrypted URLs only. If no member on the list answers any more, the client
-   * returns to the configured endpoints.
+   * encrypted, it adopts encrypted URLs only. A client with TLS settings adopts a plain URL other
+   * than loopback only if it has such an endpoint. If no member on the list answers any more, the
+   * client returns to the configured endpoints.
    */
   public ClientConfig withMemberSyncInterval(Duration memberSyncInterval) {
     ConfigDraft draft = draft();

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings of a {@link ClientConfig} that is being created, with their defaults. */
 final class ConfigDraft {
+  static final String ENDPOINTS_CALL = "ClientConfig.withEndpoints";
+
   List<String> endpoints = List.of("http://127.0.0.1:2379");
   Duration callTimeout = Duration.ofSeconds(5);
   Duration connectTimeout = Duration.ofSeconds(2);
@@ -25,4 +27,8 @@ final class ConfigDraft {
   @Nullable Duration tokenTtl;
   int watchStreamsMax = WatchStreamBounds.DEFAULT;
   String keyPrefix = "";
+
+  // The names under which the user has set the endpoints and TLS, for messages.
+  String endpointsName = ENDPOINTS_CALL;
+  List<String> tlsNames = List.of();
 }

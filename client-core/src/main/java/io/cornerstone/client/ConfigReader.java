@@ -46,6 +46,16 @@ final class ConfigReader {
   /** The settings that say who the client is. Each excludes the others. */
   static final List<String> LOGINS = List.of("user", "token", "token-file");
 
+  /** The settings that ask for TLS. */
+  private static final List<String> TLS =
+      List.of(
+          "trusted-ca-file",
+          "cert-file",
+          "key-file",
+          "secret-file",
+          "accepted-secret-file",
+          "server-name");
+
   /** The default endpoint of a client that uses TLS, as in etcdctl. */
   private static final List<String> LOCAL_WITH_TLS = List.of("https://127.0.0.1:2379");
 
@@ -88,7 +98,9 @@ final class ConfigReader {
             source.label(name) + " contains the setting password, which needs a line of its own");
       }
     }
-    return new ConfigReader(source).config();
+    List<String> tlsNames =
+        TLS.stream().filter(source.values()::containsKey).map(source::label).toList();
+    return new ConfigReader(source).config().withNames(source.label("endpoints"), tlsNames);
   }
 
   /** Later errors and the log may print the other settings. */

@@ -90,6 +90,20 @@ class MemberSyncIT {
     }
   }
 
+  @Test
+  void withTlsSettingsItDoesNotLeaveLoopbackForAPlainUrl() {
+    // This is 127.0.0.1 as one number, which the client takes for another machine.
+    String remote = two.endpoint().replace("127.0.0.1", "2130706433");
+    one.members = List.of(one.endpoint(), remote, two.endpoint());
+    try (Client client = client(TlsFiles.DEFAULT.withServerName("a.test"))) {
+      Eventually.holds(() -> endpoints(client).size() > 1);
+      assertThat(endpoints(client)).containsExactly(one.endpoint(), two.endpoint());
+    }
+    try (Client client = client()) {
+      Eventually.holds(() -> endpoints(client).contains(remote));
+    }
+  }
+
   private void awaitTwoMoreLists() {
     int before = one.lists.get();
     Eventually.holds(() -> one.lists.get() >= before + 2);
@@ -100,9 +114,14 @@ class MemberSyncIT {
   }
 
   private Client client() {
+    return client(TlsFiles.DEFAULT);
+  }
+
+  private Client client(TlsFiles tls) {
     return Client.connect(
         ClientConfig.DEFAULT
             .withEndpoints(List.of(one.endpoint()))
+            .withTls(tls)
             .withConnectTimeout(Duration.ofSeconds(1))
             .withCallTimeout(Duration.ofSeconds(3))
             .withMemberSyncInterval(Duration.ofSeconds(1)));

@@ -14,6 +14,9 @@ import io.cornerstone.spring.internal.CornerstoneProperties;
 import io.cornerstone.testkit.host.Ports;
 import io.cornerstone.testkit.junit.WithCluster;
 import io.cornerstone.testkit.namespace.TestNamespace;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -177,6 +180,20 @@ class AutoConfigurationIT {
                 assertThat(Contexts.analysisOf(context))
                     .contains(explanation)
                     .doesNotContain("hush"));
+  }
+
+  @Test
+  void refusesAServerNameWithOnlyPlainEndpoints() throws IOException {
+    try (ServerSocket own = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+      // The host is 127.0.0.1 as one number, which the client takes for another machine.
+      String remote = "http://2130706433:" + own.getLocalPort();
+      Contexts.withoutCluster()
+          .withPropertyValues("cornerstone.endpoints=" + remote, "cornerstone.ssl.server-name=a")
+          .run(
+              context ->
+                  assertThat(Contexts.analysisOf(context))
+                      .contains("in cornerstone.endpoints", "remove cornerstone.ssl.server-name"));
+    }
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.cornerstone.cli.proxy.cluster.OwnCalls;
 import io.cornerstone.cli.proxy.cluster.ProxyRegistry;
 import io.cornerstone.cli.proxy.port.ProxyPages;
 import io.cornerstone.cli.proxy.upstream.Upstreams;
+import io.cornerstone.client.TlsFiles;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.library.LibraryCheck;
@@ -61,6 +62,8 @@ public final class GrpcProxy implements AutoCloseable {
    *
    * @throws IOException with a single line, if a port cannot be bound, or the TLS settings or the
    *     libraries are unusable
+   * @throws IllegalArgumentException if there are TLS settings for members and no endpoint uses
+   *     TLS, unless all endpoints are loopback or Unix sockets
    */
   public static GrpcProxy start(ProxyConfig config) throws IOException {
     Optional<String> problem = LibraryCheck.problem();
@@ -128,7 +131,12 @@ public final class GrpcProxy implements AutoCloseable {
     if (!settings.endpointSyncInterval.isZero()) {
       control.execute(
           new EndpointSync(
-                  upstreams, calls, control, settings.endpointSyncInterval, this::isOwnAddress)
+                  upstreams,
+                  calls,
+                  control,
+                  settings.endpointSyncInterval,
+                  !settings.memberTls.equals(TlsFiles.DEFAULT),
+                  this::isOwnAddress)
               ::start);
     }
     advertise(services, calls, control);

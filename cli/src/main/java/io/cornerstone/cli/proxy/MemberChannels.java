@@ -6,10 +6,10 @@ import io.cornerstone.cli.proxy.upstream.Upstream;
 import io.cornerstone.cli.proxy.upstream.Upstreams;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.internal.address.EndpointSpec;
-import io.cornerstone.client.internal.address.PlainEndpoints;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.HostNames;
 import io.cornerstone.internal.input.PemFile;
+import io.cornerstone.internal.input.PlainEndpoints;
 import io.cornerstone.internal.input.SecretCertificates;
 import io.cornerstone.internal.input.Source;
 import io.cornerstone.server.TlsConfig;
@@ -44,9 +44,16 @@ final class MemberChannels {
 
   /**
    * @throws IOException if a TLS file is unusable
+   * @throws IllegalArgumentException if no endpoint uses the TLS settings
    */
   static Upstreams open(ProxyConfig.Settings settings, EventLoops loops, Scheduler scheduler)
       throws IOException {
+    PlainEndpoints.requireTlsUsed(
+        settings.endpoints,
+        "ProxyConfig.withEndpoints",
+        settings.memberTls.equals(TlsFiles.DEFAULT)
+            ? List.of()
+            : List.of("ProxyConfig.withMemberTls"));
     boolean hasTls = !settings.memberTls.equals(TlsFiles.DEFAULT) || !settings.memberVerification;
     boolean dialsTls =
         hasTls || settings.endpoints.stream().anyMatch(url -> url.contains("https://"));
@@ -68,7 +75,6 @@ final class MemberChannels {
             .map(endpoint -> EndpointSpec.parseAddress(endpoint).toString())
             .toList();
     members.set(urls.stream().map(URI::create).toList());
-    PlainEndpoints.warn(urls, settings.memberTls);
     return members;
   }
 

@@ -1,6 +1,7 @@
 package io.cornerstone.internal.input;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.net.InetAddresses;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -237,6 +238,13 @@ public final class Endpoints {
     return harmless.lookingAt() && harmless.end() < masked.length()
         ? harmless.group() + "..."
         : masked;
+  }
+
+  /** Returns whether the host of a URL is loopback whatever DNS says. */
+  public static boolean isLoopback(String host) {
+    return host.equalsIgnoreCase("localhost")
+        || (InetAddresses.isUriInetAddress(host)
+            && InetAddresses.forUriString(host).isLoopbackAddress());
   }
 
   /** As {@link URI#getHost}, for all host names; null if the URL has none. */

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.cli.proxy.ProxyConfig;
+import io.cornerstone.client.TlsFiles;
 import io.cornerstone.it.view.LiveTarget;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.KVGrpc;
@@ -42,6 +43,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -192,6 +194,21 @@ class ScriptedMemberIT extends ProxyFixture {
     assertThat(Proxies.metric(announced, "grpc_server_started_total")).isOne();
   }
 
+  @Test
+  void autoSyncWithTlsSettingsDoesNotLeaveLoopbackForAPlainUrl() throws IOException {
+    try (ServerSocketChannel trap = ServerSocketChannel.open()) {
+      trap.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
+      // The host is 127.0.0.1 as one number, which the proxy takes for another machine.
+      announced = "http://2130706433:" + trap.socket().getLocalPort();
+      TlsFiles tls = TlsFiles.DEFAULT.withSharedSecret("0123456789abcdef");
+      var unused =
+          start(CACHING.withMemberTls(tls).withEndpointSyncInterval(Duration.ofMillis(20)));
+      until("several syncs", () -> memberLists.get() > 20);
+
+      assertThat(trap.accept()).isNull();
+    }
+  }
+
   private static long revisionOfRead(RawClient client, String key) {
     return client
         .kv()
@@ -227,7 +244,8 @@ class ScriptedMemberIT extends ProxyFixture {
             .build()
             .start();
     closing(server::shutdownNow);
-    return client(proxy(config.withEndpoints(List.of("127.0.0.1:" + server.getPort()))).endpoint());
+    return client(
+        proxy(config.withEndpoints(List.of("http://127.0.0.1:" + server.getPort()))).endpoint());
   }
 
   /** Fails a call that has a note, and returns the note. */

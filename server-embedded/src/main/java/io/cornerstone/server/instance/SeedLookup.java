@@ -81,9 +81,7 @@ public record SeedLookup(List<String> addresses, String scheme, Resolver resolve
 
   /** Returns whether a host is loopback whatever DNS says. */
   public static boolean isLoopback(String host) {
-    return host.equalsIgnoreCase("localhost")
-        || (InetAddresses.isUriInetAddress(host)
-            && InetAddresses.forUriString(host).isLoopbackAddress());
+    return Endpoints.isLoopback(host);
   }
 
   /** Returns whether DNS decides which instances there are, and not a list. */

@@ -3,8 +3,11 @@ package io.cornerstone.spring.internal;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
+import io.cornerstone.client.TlsFiles;
+import io.cornerstone.internal.input.PlainEndpoints;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -73,10 +76,18 @@ public final class Clients {
     // The name alone would turn TLS on, also for the plain server of a service connection.
     boolean applies =
         details instanceof PropertiesConnectionDetails || details.getSslBundle() != null;
-    return serverName.isEmpty() || !applies
-        ? config
-        : config.withTls(
-            SetupException.set("ssl.server-name", config.tls()::withServerName, serverName));
+    return serverName.isEmpty() || !applies ? config : withServerName(config, serverName);
+  }
+
+  private static ClientConfig withServerName(ClientConfig config, String name) {
+    TlsFiles tls = SetupException.set("ssl.server-name", config.tls()::withServerName, name);
+    try {
+      PlainEndpoints.requireTlsUsed(
+          config.endpoints(), "cornerstone.endpoints", List.of("cornerstone.ssl.server-name"));
+    } catch (IllegalArgumentException e) {
+      throw SetupException.invalid("cornerstone.endpoints", e.getMessage());
+    }
+    return config.withTls(tls);
   }
 
   private static ClientConfig withCredentials(
@@ -121,7 +132,7 @@ public final class Clients {
     if (bundle == null) {
       return config;
     }
-    if (config.endpoints().stream().anyMatch(url -> url.matches("(?i)(http|dns)://.*"))) {
+    if (config.endpoints().stream().anyMatch(PlainEndpoints::isPlain)) {
       throw SetupException.invalid(
           "cornerstone.endpoints",
           "http and dns endpoints are never encrypted, but an SSL bundle is set; write host:port, https or dns+https");

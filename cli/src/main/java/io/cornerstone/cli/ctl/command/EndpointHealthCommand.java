@@ -6,7 +6,6 @@ import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.maintenance.Alarm;
 import io.cornerstone.internal.environment.Completions;
@@ -39,12 +38,11 @@ final class EndpointHealthCommand extends EndpointsCommand {
 
   @Override
   void run() {
-    ClientConfig config = context().config();
     List<Client> clients = new ArrayList<>();
     try {
       List<CompletableFuture<Health>> checks = new ArrayList<>();
       for (String endpoint : endpoints()) {
-        Client client = Client.connect(config.withEndpoints(List.of(address(endpoint))));
+        Client client = context().connect(endpoint);
         clients.add(client);
         checks.add(check(endpoint, client));
       }

@@ -7,7 +7,6 @@ import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.cli.ctl.run.Progress;
 import io.cornerstone.cli.ctl.text.ByteSize;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.maintenance.SnapshotResult;
@@ -68,12 +67,11 @@ final class SnapshotSaveCommand extends CtlCommand {
 
   /** Each endpoint has its own client, since a login at one cluster is not valid at another. */
   private void saveFromOneOf(List<String> endpoints, Path file) {
-    ClientConfig config = context().config();
     Map<String, Client> clients = new HashMap<>();
     try {
       Map<String, CompletableFuture<StatusResult>> requests = new LinkedHashMap<>();
       for (String endpoint : new LinkedHashSet<>(endpoints)) {
-        Client client = Client.connect(config.withEndpoints(List.of(address(endpoint))));
+        Client client = context().connect(endpoint);
         clients.put(endpoint, client);
         requests.put(endpoint, client.maintenance().status(address(endpoint)));
       }

@@ -8,8 +8,10 @@ import io.cornerstone.cli.flags.UrlLogins;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.EtcdException;
+import io.cornerstone.client.TlsFiles;
 import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.input.PasswordHint;
+import io.cornerstone.internal.input.PlainEndpoints;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.nio.charset.StandardCharsets;
@@ -72,6 +74,17 @@ public final class Context implements AutoCloseable {
       client = made;
     }
     return made;
+  }
+
+  /**
+   * Creates a client for one endpoint, which the caller must close. A plain endpoint gets no TLS
+   * settings, since they are meant for the other endpoints of the list.
+   */
+  public Client connect(String endpoint) {
+    ClientConfig all = config();
+    String address = options.withScheme(endpoint);
+    ClientConfig one = all.withEndpoints(List.of(address));
+    return Client.connect(PlainEndpoints.isPlain(address) ? one.withTls(TlsFiles.DEFAULT) : one);
   }
 
   /** Waits for a response; a failed request ends the command. */

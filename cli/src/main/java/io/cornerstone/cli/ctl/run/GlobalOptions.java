@@ -7,10 +7,13 @@ import io.cornerstone.client.TlsFiles;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.EtcdctlVariables;
 import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.input.PlainEndpoints;
 import io.cornerstone.internal.input.TokenFile;
+import io.cornerstone.internal.input.Typed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -189,10 +192,33 @@ public final class GlobalOptions {
     try {
       readVariables(console);
       ClientConfig config = withSecret(anonymousConfig(server(), endpoints()));
+      requireTlsUsed(config, console);
       return withLogin(config, console);
     } catch (IllegalArgumentException e) {
       throw Failure.arguments(String.valueOf(e.getMessage()));
     }
+  }
+
+  private void requireTlsUsed(ClientConfig config, Console console) {
+    List<String> tlsNames =
+        Stream.of(
+                Map.entry("cacert", cacert),
+                Map.entry("cert", cert),
+                Map.entry("key", key),
+                Map.entry("secret-file", secretFile))
+            .filter(option -> !option.getValue().isEmpty())
+            .map(option -> source(option.getKey(), option.getValue(), console))
+            .toList();
+    String endpointsName = source("endpoints", String.join(",", endpoints), console);
+    PlainEndpoints.requireTlsUsed(config.endpoints(), endpointsName, tlsNames);
+  }
+
+  /** Returns the variable of an option if the value comes from there, and otherwise its flag. */
+  private static String source(String option, String value, Console console) {
+    String variable = "ETCDCTL_" + option.toUpperCase(Locale.ROOT).replace('-', '_');
+    boolean isInherited =
+        Typed.value(console.environment().getOrDefault(variable, "")).equals(value);
+    return isInherited ? variable : "--" + option;
   }
 
   /** Reads the variables of etcdctl's other options, and warns once of those that differ here. */

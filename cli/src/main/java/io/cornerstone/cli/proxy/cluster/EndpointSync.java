@@ -3,6 +3,7 @@ package io.cornerstone.cli.proxy.cluster;
 import io.cornerstone.cli.proxy.upstream.Upstreams;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.PlainEndpoints;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.MemberListRequest;
 import io.cornerstone.protocol.MemberListResponse;
@@ -27,6 +28,7 @@ public final class EndpointSync {
   private final OwnCalls calls;
   private final SerialExecutor executor;
   private final Duration interval;
+  private final boolean hasTls;
   private final Predicate<URI> isOwnAddress;
   private final List<URI> configured;
   private boolean isFailing;
@@ -36,11 +38,13 @@ public final class EndpointSync {
       OwnCalls calls,
       SerialExecutor executor,
       Duration interval,
+      boolean hasTls,
       Predicate<URI> isOwnAddress) {
     this.members = members;
     this.calls = calls;
     this.executor = executor;
     this.interval = interval;
+    this.hasTls = hasTls;
     this.isOwnAddress = isOwnAddress;
     this.configured = members.urls();
   }
@@ -82,7 +86,9 @@ public final class EndpointSync {
   private Optional<URI> usable(String announced) {
     try {
       URI url = URI.create(EndpointSpec.parseAddress(announced).toString());
+      List<String> endpoints = configured.stream().map(URI::toString).toList();
       return configured.stream().anyMatch(known -> known.getScheme().equals(url.getScheme()))
+              && PlainEndpoints.mayCall(url.toString(), endpoints, hasTls)
           ? Optional.of(url)
           : Optional.empty();
     } catch (IllegalArgumentException e) {

@@ -16,6 +16,7 @@ import io.cornerstone.client.Credentials;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.input.PlainEndpoints;
 import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.TlsConfig;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /** The flags of {@code grpc-proxy start}, and their conversion. */
@@ -163,12 +165,13 @@ public final class ProxyFlags {
    * @throws IOException if a file cannot be read
    */
   static ProxyConfig toConfig(FlagValues values) throws IOException {
+    List<String> endpoints = endpoints(values, SRV_CHECK_TIMEOUT);
     ProxyConfig config =
         ProxyConfig.DEFAULT
             .withListenAddress(values.get(LISTEN_ADDR))
             .withAdvertisedUrl(values.get(values.isGiven(ADVERTISE) ? ADVERTISE : LISTEN_ADDR))
             .withMetricsUrl(values.get(METRICS_ADDR))
-            .withEndpoints(endpoints(values, SRV_CHECK_TIMEOUT))
+            .withEndpoints(endpoints)
             .withEndpointSyncInterval(values.get(AUTO_SYNC))
             .withNamespace(values.get(NAMESPACE))
             .withCacheAgeMax(values.get(CACHE_AGE))
@@ -183,6 +186,13 @@ public final class ProxyFlags {
             .withDataDir(FileNames.path(values.get(DATA_DIR)))
             .withMemberTls(memberTls(values))
             .withMemberVerification(!values.get(UNVERIFIED));
+    PlainEndpoints.requireTlsUsed(
+        endpoints,
+        "--endpoints",
+        Stream.of(CA, CERT, KEY)
+            .filter(flag -> !values.get(flag).isEmpty())
+            .map(flag -> "--" + flag.name())
+            .toList());
     if (!values.get(RESOLVER_PREFIX).isEmpty() || values.get(RESOLVER_TTL) != 0) {
       config =
           config.withRegistration(

@@ -1,10 +1,12 @@
 package io.cornerstone.client.internal.transport;
 
+import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.input.PlainEndpoints;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.MemberListRequest;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,9 +26,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A list is adopted only if one of its addresses answers as a member of the same cluster,
  * because members often announce addresses that clients cannot reach, such as localhost. Learners
- * and members that have not started are left out. Unencrypted addresses are left out if all
- * configured endpoints are encrypted. When no member of an adopted list answers any more, the
- * client returns to the configured endpoints.
+ * and members that have not started are left out. So are addresses that {@link
+ * PlainEndpoints#mayCall} excludes. When no member of an adopted list answers any more, the client
+ * returns to the configured endpoints.
  *
  * <p>Runs on the client loop.
  */
@@ -45,15 +48,11 @@ final class MemberSync {
     this.intervalNanos = transport.config().memberSyncInterval().toNanos();
   }
 
-  private boolean isPrivate(EndpointSpec spec) {
-    if (spec instanceof EndpointSpec.HostName name) {
-      return name.isTls();
-    }
-    if (spec instanceof EndpointSpec.Fixed fixed) {
-      return fixed.address().isPrivate();
-    }
-    // Only its records say whether a domain is encrypted.
-    return transport.pool().addresses().stream().allMatch(Address::isPrivate);
+  /** Only its records say whether a domain is encrypted, so its addresses stand for it. */
+  private Stream<String> urlsOf(EndpointSpec spec) {
+    return spec instanceof EndpointSpec.ServiceName
+        ? transport.pool().addresses().stream().map(Address::toString)
+        : Stream.of(spec.toString());
   }
 
   /** Schedules the next read, unless the interval is zero. */
@@ -114,7 +113,9 @@ final class MemberSync {
   private void addUsable(List<Address> addresses, String url) {
     try {
       Address address = EndpointSpec.parseAddress(url);
-      if (address.isPrivate() || !specs.stream().allMatch(this::isPrivate)) {
+      List<String> endpoints = specs.stream().flatMap(this::urlsOf).toList();
+      boolean hasTls = !transport.config().tls().equals(TlsFiles.DEFAULT);
+      if (PlainEndpoints.mayCall(address.toString(), endpoints, hasTls)) {
         addresses.add(address);
       }
     } catch (IllegalArgumentException e) {
