@@ -4,10 +4,8 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.txn.Compare;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.StatusCode;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -44,12 +42,6 @@ record BlockingRun<T, E extends Exception>(CallPosition position, Stm.Body<T, E>
         run.mailbox().await(turn);
         outcomeOf(turn);
         result = attempt(run);
-      }
-      if (result.get() instanceof StmResult.Contended<T> contended) {
-        CompletableFuture<List<Compare>> failed = run.failedOf(contended.compares());
-        run.mailbox().await(failed);
-        throw new ContendedException(
-            new StmResult.Contended<>(contended.attempts(), outcomeOf(failed)));
       }
       position.committed();
       return result.get().orElseThrow();
@@ -102,7 +94,13 @@ record BlockingRun<T, E extends Exception>(CallPosition position, Stm.Body<T, E>
         throw unknown;
       }
     }
-    return outcomeOf(commit);
+    try {
+      return outcomeOf(commit);
+    } catch (ContendedException e) {
+      CompletableFuture<ContendedException> explained = run.explainConflict();
+      run.mailbox().await(explained);
+      throw outcomeOf(explained);
+    }
   }
 
   private static void requireNoInterrupt() throws InterruptedException {

@@ -7,15 +7,17 @@ import java.util.List;
 
 /**
  * Every attempt of a transaction had a conflict. Nothing was written, so it is safe to repeat. The
- * message names the keys that have changed. From {@link Stm#callAsync} and {@link
- * StmResult#orElseThrow}, or if the server cannot tell, it names all keys that the last attempt
- * depended on.
+ * message names the keys that have changed. From {@link Stm#callAsync} and {@link Stm#run}, or if
+ * the server cannot tell, it names all keys that the last attempt depended on.
  */
 public final class ContendedException extends CornerstoneException {
   private static final long serialVersionUID = 1;
 
-  ContendedException(StmResult.Contended<?> result) {
-    this(result.attempts(), reason(result.compares()));
+  /**
+   * @param compares the conditions to name; empty if the revision of the last attempt was compacted
+   */
+  ContendedException(int attempts, List<Compare> compares) {
+    this(attempts, reason(compares));
   }
 
   ContendedException(int attempts, String reason) {

@@ -174,7 +174,7 @@ public final class Stm {
 
   /**
    * Runs a transaction whose body composes futures, on the callback executor. If every attempt has
-   * a conflict, the result is {@link StmResult.Contended}; {@link #callAsync} fails instead. Any
+   * a conflict, the future fails with {@link ContendedException}, and nothing was written. Any
    * {@link io.cornerstone.client.CompactedException} of the body counts as a conflict, even if it
    * does not come from a read of the transaction.
    *

@@ -49,7 +49,7 @@ public final class StmOptions {
   }
 
   /**
-   * Sets how often the body may run before the result is {@link StmResult.Contended}.
+   * Sets how often the body may run before the transaction fails with {@link ContendedException}.
    *
    * @throws IllegalArgumentException if the number is not positive
    */

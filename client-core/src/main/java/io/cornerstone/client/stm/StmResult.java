@@ -1,14 +1,11 @@
 package io.cornerstone.client.stm;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.cornerstone.client.txn.Compare;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * The outcome of a transaction.
+ * The outcome of a committed transaction. One whose every attempt had a conflict has no result, and
+ * fails with {@link ContendedException}.
  *
  * @param <T> the type of the body's result
  */
@@ -16,28 +13,18 @@ public sealed interface StmResult<T> {
   /** How often the body ran. */
   int attempts();
 
-  /**
-   * The result of the committed attempt. Empty if that is null, and also for {@link Contended},
-   * which {@link #orElseThrow} does not hide.
-   */
+  /** The result of the committed attempt; empty if that is null. */
   Optional<T> value();
 
-  /**
-   * Returns the result of the committed attempt, which is null if the body's result was.
-   *
-   * @throws ContendedException if every attempt had a conflict
-   */
+  /** Returns the result of the committed attempt, which is null if the body's result was. */
   @CanIgnoreReturnValue
   default T orElseThrow() {
-    if (this instanceof Committed<T> committed) {
-      return committed.result();
-    }
-    throw new ContendedException((Contended<T>) this);
+    return ((Committed<T>) this).result();
   }
 
-  /** Whether the transaction took effect. */
+  /** Always true, since a transaction that is not committed fails. */
   default boolean isCommitted() {
-    return this instanceof Committed;
+    return true;
   }
 
   /**
@@ -52,25 +39,6 @@ public sealed interface StmResult<T> {
     @Override
     public Optional<T> value() {
       return Optional.ofNullable(result);
-    }
-  }
-
-  /**
-   * Every attempt had a conflict. Nothing was written.
-   *
-   * @param attempts how often the body ran
-   * @param compares the conditions of the last attempt; empty if the revision of its reads was
-   *     compacted
-   */
-  record Contended<T>(int attempts, List<Compare> compares) implements StmResult<T> {
-    /** Checks the argument for null. */
-    public Contended {
-      requireNonNull(compares, "compares");
-    }
-
-    @Override
-    public Optional<T> value() {
-      return Optional.empty();
     }
   }
 }

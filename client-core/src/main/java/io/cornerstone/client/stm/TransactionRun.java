@@ -68,6 +68,9 @@ final class TransactionRun<T> {
   private volatile @Nullable CompletableFuture<TxnResult> sent;
   private volatile boolean isClosed;
 
+  /** The conditions of the last attempt, once that has had a conflict. */
+  private volatile List<Compare> lastConflict = List.of();
+
   TransactionRun(Terms terms, StmOptions options, ConflictBackoff backoff) {
     this.terms = terms;
     this.keyspace = terms.keyspace();
@@ -97,7 +100,10 @@ final class TransactionRun<T> {
     return new StmPlan<>(value, plan.snapshot(), List.copyOf(compares), plan.ops());
   }
 
-  /** Commits an attempt. The result is empty if the body must run again after {@link #nextTurn}. */
+  /**
+   * Commits an attempt. The result is empty if the body must run again after {@link #nextTurn}. A
+   * conflict of the last attempt fails with {@link ContendedException}.
+   */
   CompletableFuture<Optional<StmResult<T>>> finish(Attempt attempt, T value) {
     StmPlan<T> plan = attempt.readWriteSet().plan(value);
     if (plan.ops().isEmpty() && options.isolation().readsNeedNoCommit()) {
@@ -127,6 +133,8 @@ final class TransactionRun<T> {
   /**
    * Ends an attempt whose revision was compacted. It counts as a conflict, and the next attempt
    * reads at a new revision.
+   *
+   * @throws ContendedException if it was the last attempt
    */
   Optional<StmResult<T>> compacted() {
     return conflict(List.of());
@@ -152,8 +160,13 @@ final class TransactionRun<T> {
             });
   }
 
+  /** Returns the failure of the last attempt, narrowed to the keys that have changed. */
+  CompletableFuture<ContendedException> explainConflict() {
+    return failedOf(lastConflict).thenApply(failed -> new ContendedException(attempts, failed));
+  }
+
   /** Asks which conditions of a failed commit do not hold. Without an answer, returns them all. */
-  CompletableFuture<List<Compare>> failedOf(List<Compare> compares) {
+  private CompletableFuture<List<Compare>> failedOf(List<Compare> compares) {
     if (compares.size() <= 1) {
       return completedFuture(compares);
     }
@@ -225,9 +238,11 @@ final class TransactionRun<T> {
 
   private Optional<StmResult<T>> conflict(List<Compare> compares) {
     endTurn(false);
-    return attempts < options.attemptsMax()
-        ? Optional.empty()
-        : Optional.of(new StmResult.Contended<>(attempts, compares));
+    if (attempts < options.attemptsMax()) {
+      return Optional.empty();
+    }
+    lastConflict = compares;
+    throw new ContendedException(attempts, compares);
   }
 
   private void endTurn(boolean hasCommitted) {

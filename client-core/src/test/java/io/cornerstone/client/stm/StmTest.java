@@ -44,14 +44,15 @@ class StmTest {
   }
 
   @Test
-  void returnsContendedAfterTheLastAttempt() {
+  void failsAfterTheLastAttempt() {
     store.kv.write("a", "1");
     for (int i = 0; i < 3; i++) {
       others.add(() -> store.kv.write("a", "5"));
     }
-    StmResult<String> result = run(StmOptions.DEFAULT.withAttemptsMax(3), this::increment);
-    assertThat(result).isInstanceOf(StmResult.Contended.class);
-    assertThat(result.attempts()).isEqualTo(3);
+    assertThatThrownBy(() -> run(StmOptions.DEFAULT.withAttemptsMax(3), this::increment))
+        .cause()
+        .isInstanceOf(ContendedException.class)
+        .hasMessageContainingAll("all 3 attempts", "[a]");
     assertThat(backoff).containsExactly(1, 2);
     assertThat(store.kv.now(A).orElseThrow().value()).isEqualTo(Bytes.of("5"));
   }

@@ -11,6 +11,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.fake.Tap;
+import io.cornerstone.client.stm.ContendedException;
 import io.cornerstone.client.stm.Isolation;
 import io.cornerstone.client.stm.Stm;
 import io.cornerstone.client.stm.StmEntry;
@@ -280,21 +281,22 @@ abstract class StmContract extends StmRequestsContract {
   @Test
   void aTransactionThatAlwaysCollidesEndsContended() {
     target().put("x", "1");
-    StmResult<Long> result =
-        await(
-            Stm.of(target().client())
-                .withOptions(StmOptions.DEFAULT.withAttemptsMax(3))
-                .run(
-                    tx ->
-                        tx.get(X)
-                            .thenCompose(x -> target().client().kv().put(X.key(), Bytes.of("10")))
-                            .thenApply(
-                                put -> {
-                                  tx.put(X, 0L);
-                                  return put.revision();
-                                })));
-    assertThat(result).isInstanceOf(StmResult.Contended.class);
-    assertThat(result.attempts()).isEqualTo(3);
+    CompletableFuture<StmResult<Long>> run =
+        Stm.of(target().client())
+            .withOptions(StmOptions.DEFAULT.withAttemptsMax(3))
+            .run(
+                tx ->
+                    tx.get(X)
+                        .thenCompose(x -> target().client().kv().put(X.key(), Bytes.of("10")))
+                        .thenApply(
+                            put -> {
+                              tx.put(X, 0L);
+                              return put.revision();
+                            }));
+    assertThatThrownBy(run::join)
+        .cause()
+        .isInstanceOf(ContendedException.class)
+        .hasMessageContaining("all 3 attempts");
     assertThat(valueOf("x")).isEqualTo("10");
   }
 
