@@ -17,21 +17,25 @@ import java.util.concurrent.CompletableFuture;
  * answer tells a lost guard from a conflict.
  */
 final class Commit {
+  private static final int DEFAULT_OPS_MAX = 128;
+
   private final List<Guard> guards;
   private final Op.Nested request;
+  private final int guardOps;
   private final int conditions;
   private final int writes;
 
   Commit(List<Guard> guards, List<Compare> compares, List<Op> ops) {
     Op.Nested nested = new Op.Nested(compares, ops, List.of());
-    int count = compares.size();
+    int count = 0;
     for (int i = guards.size() - 1; i >= 0; i--) {
       nested = new Op.Nested(comparesOf(guards.get(i)), List.of(nested), List.of());
-      count += nested.compares().size();
+      count += Math.max(1, nested.compares().size()); // Each level counts its longest list.
     }
     this.guards = guards;
     this.request = nested;
-    this.conditions = count;
+    this.guardOps = count;
+    this.conditions = compares.size();
     this.writes = ops.size();
   }
 
@@ -67,7 +71,13 @@ final class Commit {
             + conditions
             + " conditions and "
             + writes
-            + " writes, and a server allows 128 of each by default. Each key that the body reads,"
+            + " writes, and a server allows "
+            + DEFAULT_OPS_MAX
+            + " of each by default"
+            + (guards.isEmpty()
+                ? ""
+                : ", of which the guards leave " + Math.max(0, DEFAULT_OPS_MAX - guardOps))
+            + ". Each key that the body reads,"
             + " also in a range, needs a condition. Split the transaction, use Isolation.SNAPSHOT"
             + " to check only the written keys, or raise the server's --max-txn-ops";
     return new EtcdException(refused.code(), EtcdError.TOO_MANY_OPS, message).initCause(refused);

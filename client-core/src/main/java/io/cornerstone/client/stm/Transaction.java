@@ -53,8 +53,8 @@ public interface Transaction {
    * Reads the keys in a range, in ascending order.
    *
    * <p>The commit has a condition for each key found and one for the range. They count towards the
-   * server's limit of operations per transaction (128 by default); above it, the commit is refused
-   * with {@code TOO_MANY_OPS}.
+   * server's limit of operations per transaction (128 by default, less the conditions of guards);
+   * above it, the commit is refused with {@code TOO_MANY_OPS}.
    */
   CompletableFuture<List<StmEntry>> range(KeyRange range);
 

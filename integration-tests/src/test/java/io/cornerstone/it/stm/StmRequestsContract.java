@@ -15,6 +15,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.client.stm.BlockingTransaction;
 import io.cornerstone.client.stm.Isolation;
 import io.cornerstone.client.stm.Stm;
 import io.cornerstone.client.stm.StmKey;
@@ -143,6 +144,22 @@ abstract class StmRequestsContract {
     assertThatThrownBy(() -> stm.call(body)).hasMessageContaining("guard no longer holds");
     assertThatThrownBy(() -> stm.call(tx -> tx.get("x"))).hasMessageContaining("guard");
     assertThat(runs).hasValue(3);
+  }
+
+  @Test
+  void aGuardLowersTheLimitByItsConditions() throws Exception {
+    Stm stm =
+        Stm.of(target().client())
+            .guardedBy(() -> List.of(Compare.missing("frozen"), Compare.missing("closed")));
+    stm.call(tx -> writeKeys(tx, 126));
+    assertThatThrownBy(() -> stm.call(tx -> writeKeys(tx, 127)))
+        .hasMessageContainingAll("127 conditions and 127 writes", "the guards leave 126");
+  }
+
+  private static int writeKeys(BlockingTransaction tx, int count) throws InterruptedException {
+    tx.getAll(KEYS.subList(0, count));
+    KEYS.subList(0, count).forEach(key -> tx.put(key, "new"));
+    return count;
   }
 
   @Test
