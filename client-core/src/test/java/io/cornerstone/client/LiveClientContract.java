@@ -110,6 +110,8 @@ public abstract class LiveClientContract {
         .containsExactly("d", "c", "b", "a");
     assertThat(keys(all, GetOptions.DEFAULT.withSort(SortTarget.VALUE, SortOrder.ASCENDING)))
         .containsExactly("d", "c", "b", "a");
+    GetOptions unordered = GetOptions.DEFAULT.withSort(SortTarget.VALUE, SortOrder.NONE);
+    assertThat(keys(all, unordered.withLimit(1))).containsExactly("d");
     assertThat(keys(all, GetOptions.DEFAULT.withModRevision(middle, 0))).containsExactly("c", "d");
     assertThat(keys(all, GetOptions.DEFAULT.withCreateRevision(0, middle)))
         .containsExactly("a", "b", "c");

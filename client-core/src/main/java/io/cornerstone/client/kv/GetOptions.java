@@ -29,9 +29,7 @@ public final class GetOptions {
     VALUE
   }
 
-  /**
-   * The direction of the order. {@code NONE} is ascending, but see {@link #withSort} for a limit.
-   */
+  /** The direction of the order. {@code NONE} is ascending. */
   public enum SortOrder {
     NONE,
     ASCENDING,
@@ -92,9 +90,6 @@ public final class GetOptions {
   /**
    * Sorts at the server, before the limit applies. Any order but the default one makes the server
    * read the whole range. The order of equal elements is undefined.
-   *
-   * <p>With a limit, use {@code ASCENDING} or {@code DESCENDING}. For {@code NONE}, a server may
-   * sort only the first keys of the range, and so return the wrong ones.
    */
   public GetOptions withSort(SortTarget target, SortOrder order) {
     Sort sort = new Sort(target, order);

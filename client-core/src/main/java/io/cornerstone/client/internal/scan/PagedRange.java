@@ -55,21 +55,8 @@ final class PagedRange {
     this.isInKeyOrder =
         options.sortTarget() == SortTarget.KEY && options.sortOrder() != SortOrder.DESCENDING;
     this.pageKeys = range.isSingle() ? 1 : FIRST_PAGE_KEYS;
-    this.missingKeys = keysToRead();
+    this.missingKeys = isInKeyOrder ? limit : Long.MAX_VALUE;
     this.isSerializable = options.serializable();
-  }
-
-  /** Without an explicit order and without bounds, servers sort only the first limit + 1 keys. */
-  private long keysToRead() {
-    if (isInKeyOrder || limit == Long.MAX_VALUE) {
-      return limit;
-    }
-    long bounds =
-        options.minModRevision()
-            | options.maxModRevision()
-            | options.minCreateRevision()
-            | options.maxCreateRevision();
-    return options.sortOrder() == SortOrder.NONE && bounds == 0 ? limit + 1 : Long.MAX_VALUE;
   }
 
   KeyRange rest() {

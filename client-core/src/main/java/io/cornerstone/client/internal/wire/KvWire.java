@@ -132,13 +132,13 @@ public final class KvWire {
 
   /**
    * Keys ascend without an order too. etcd's proxy would drop that order, and a member's size error
-   * would then name another size than that of our request.
+   * would then name another size than that of our request. Other targets need the order, or a
+   * server applies the limit before it sorts.
    */
   private static RangeRequest.SortOrder order(GetOptions options) {
     boolean isByKey = options.sortTarget() == GetOptions.SortTarget.KEY;
     return switch (options.sortOrder()) {
-      case NONE -> RangeRequest.SortOrder.NONE;
-      case ASCENDING -> isByKey ? RangeRequest.SortOrder.NONE : RangeRequest.SortOrder.ASCEND;
+      case NONE, ASCENDING -> isByKey ? RangeRequest.SortOrder.NONE : RangeRequest.SortOrder.ASCEND;
       case DESCENDING -> RangeRequest.SortOrder.DESCEND;
     };
   }
