@@ -49,6 +49,10 @@
             <testInclude>**/testkit/junit/*.java</testInclude>
             <testInclude>**/testkit/cluster/TlsClusterIT.java</testInclude>
           </testIncludes>
+          <testExcludes>
+            <!-- Parameterized classes need JUnit 5.13. -->
+            <testExclude>**/ParameterizedClassIT.java</testExclude>
+          </testExcludes>
         </configuration>
       </plugin>
     </plugins>

@@ -123,7 +123,7 @@ public final class ClusterExtension
     }
     for (ExtensionContext current = context; ; ) {
       Optional<ClusterSetup> setup = annotated(current);
-      if (setup.isPresent()) {
+      if (setup.isPresent() && !isClassInvocation(current)) {
         return new Scope(current, setup.get());
       }
       current =
@@ -134,6 +134,15 @@ public final class ClusterExtension
                       new ParameterResolutionException(
                           "the test has no @WithCluster, and no ClusterExtension.of in a field"));
     }
+  }
+
+  /**
+   * Whether this is one invocation of a parameterized class, whose context repeats the class of its
+   * parent. JUnit's callbacks for such invocations require 5.13.
+   */
+  private static boolean isClassInvocation(ExtensionContext context) {
+    return context.getElement().filter(Class.class::isInstance).isPresent()
+        && context.getElement().equals(context.getParent().flatMap(ExtensionContext::getElement));
   }
 
   private static Optional<ClusterSetup> annotated(ExtensionContext context) {
@@ -274,8 +283,8 @@ public final class ClusterExtension
   private Object provided(Class<?> type, boolean isOfConstructor, ExtensionContext context) {
     Scope scope = scope(context);
     if (scope.setup().isolation() == Isolation.CLUSTER) {
-      if (isOfConstructor) {
-        restartMembers(context); // A constructor runs before beforeEach.
+      if (isOfConstructor || isClassInvocation(context)) {
+        restartMembers(context); // Both come before beforeEach.
       }
       return ofOwnCluster(type, context, scope);
     }

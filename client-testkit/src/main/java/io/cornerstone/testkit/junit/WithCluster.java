@@ -61,8 +61,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@code @Autowired}, is left to that extension.
  *
  * <p>The parameters of a {@code @BeforeAll} method belong to the class: its tests then share one
- * client, and with it the keys. A test that the backend cannot run is skipped with the reason. If a
- * test fails, the state of the members is attached to the failure as a suppressed exception.
+ * client, and with it the keys. All invocations of a {@code @ParameterizedClass} count as one
+ * class. A test that the backend cannot run is skipped with the reason. If a test fails, the state
+ * of the members is attached to the failure as a suppressed exception.
  *
  * <p>Works with JUnit 5.10 and later, including JUnit 6. {@link ClusterExtension} offers the same
  * with further settings.
