@@ -101,25 +101,48 @@ class PlainMemberUrlsIT {
   }
 
   @Test
-  void ctlWarnsBeforeItSendsALoginToAPlainUrl() {
-    start(List.of(plainB, encryptedB));
-    String encrypted = " --cluster --command-timeout=30s --cacert=" + ca + " --endpoints=";
+  void ctlSendsNoLoginToAPlainUrl() throws IOException {
+    start(List.of(trapUrl(), encryptedB));
+    String options = " --cluster --command-timeout=10s --cacert=" + ca + " --endpoints=";
 
     for (String command :
         List.of("endpoint health", "endpoint status", "endpoint hashkv", "defrag")) {
-      CtlRun run = CtlRun.of(command + encrypted + encryptedA.getAuthority() + " --user=root:pw");
-      assertThat(run.exitCode()).as(run.err()).isZero();
-      assertThat(run.out()).contains(plainB.toString());
-      assertThat(run.err())
-          .startsWith("Warning: ")
-          .contains("encryption to " + plainB + ". ")
-          .hasLineCount(1);
+      for (String login : List.of(" --user=root:pw", " --auth-jwt-token=t")) {
+        CtlRun run = CtlRun.of(command + options + encryptedA.getAuthority() + login);
+        assertThat(trap.accept()).as(command).isNull();
+        assertThat(run.exitCode()).isOne();
+        assertThat(run.out()).contains(encryptedA.toString(), encryptedB.toString());
+        assertThat(run.err()).contains(trapUrl().toString(), "plain text", "--endpoints");
+      }
     }
-    String status = "endpoint status" + encrypted;
-    assertThat(CtlRun.of(status + encryptedA + " --auth-jwt-token=t").err())
-        .startsWith("Warning: --cluster");
-    assertThat(CtlRun.of(status + encryptedA).err()).isEmpty();
-    assertThat(CtlRun.of(status + encryptedA + "," + plainA + " --user=root:pw").err()).isEmpty();
+  }
+
+  @Test
+  void ctlCallsAPlainUrlWithoutALoginOrIfAnEndpointIsPlain() {
+    start(List.of(plainB, encryptedB));
+    String line =
+        "endpoint status --cluster --command-timeout=30s --cacert=" + ca + " --endpoints=";
+
+    for (String rest : List.of(encryptedA + "", encryptedA + "," + plainA + " --user=root:pw")) {
+      CtlRun run = CtlRun.of(line + rest);
+      assertThat(run.err()).isEmpty();
+      assertThat(run.out()).contains(plainB.toString());
+    }
+  }
+
+  @Test
+  void tlsSettingsKeepLoginsOnLoopbackIfTheEndpointsAre() throws IOException {
+    // The host is 127.0.0.1 as one number, which the commands take for another machine.
+    URI remote = URI.create("http://2130706433:" + trapUrl().getPort());
+    start(List.of(remote));
+    String line = "endpoint health --cluster --user=a:b --cacert=%s --endpoints=%s";
+
+    ClusterStatus status = clusterPage(plainA, page -> page.members().get(0).status() != null);
+    CtlRun run = CtlRun.of(line.formatted(ca, plainA));
+
+    assertThat(trap.accept()).isNull();
+    assertThat(status.members().get(1).problem()).contains("no encrypted URL");
+    assertThat(run.err()).contains(remote + " is unhealthy", "plain text");
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +83,7 @@ public record ClusterStatus(
         endpoints.stream().map(url -> ask(calls, url)).toList().stream()
             .map(CompletableFuture::join)
             .toList();
-    List<Answer> answers = ask(calls, members, direct, Encryption.hasOnlyPrivateEndpoints(client));
+    List<Answer> answers = ask(calls, members, direct, Encryption.mayGetLoginOf(client));
     Health.Survey survey = survey(members, direct, answers);
     List<MemberStatus> rows = new ArrayList<>();
     for (int i = 0; i < members.size(); i++) {
@@ -102,11 +103,11 @@ public record ClusterStatus(
 
   /** Prefers the answers of the console's endpoints: advertised URLs may not be reachable. */
   private static List<Answer> ask(
-      Maintenance calls, List<Member> members, List<Answer> direct, boolean needsEncryption) {
+      Maintenance calls, List<Member> members, List<Answer> direct, Predicate<String> mayCall) {
     List<CompletableFuture<Answer>> answers = new ArrayList<>();
     for (Member member : members) {
       Answer answer = direct.stream().filter(one -> isFrom(one, member)).findFirst().orElse(null);
-      String url = urlToCall(member, needsEncryption);
+      String url = urlToCall(member, mayCall);
       if (answer == null && url.isEmpty() && !member.clientUrls().isEmpty()) {
         answer = Answer.UNASKED;
       }
@@ -123,9 +124,9 @@ public record ClusterStatus(
    * token of the person who looks, so a console with encrypted endpoints replaces a plain URL. Only
    * {@code https} can replace it, because a socket file may be on another host.
    */
-  private static String urlToCall(Member member, boolean needsEncryption) {
+  private static String urlToCall(Member member, Predicate<String> mayCall) {
     String first = member.clientUrls().isEmpty() ? "" : member.clientUrls().get(0);
-    if (!needsEncryption || Encryption.isPrivate(first)) {
+    if (mayCall.test(first)) {
       return first;
     }
     return member.clientUrls().stream()

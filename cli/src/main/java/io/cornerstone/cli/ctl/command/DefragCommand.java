@@ -26,7 +26,7 @@ final class DefragCommand extends EndpointsCommand {
     boolean failed = false;
     for (String endpoint : endpoints()) {
       try {
-        maintenance.defragment(address(endpoint)).join();
+        call(endpoint, maintenance::defragment).join();
         context().printLine("Finished defragmenting etcd member[" + endpoint + "]");
       } catch (CompletionException e) {
         failed = true;

@@ -34,7 +34,8 @@ final class EndpointHashKvCommand extends EndpointsCommand {
     for (String endpoint : endpoints()) {
       try {
         found.add(
-            new EndpointViews.Hash(endpoint, maintenance.hashKv(address(endpoint), rev).join()));
+            new EndpointViews.Hash(
+                endpoint, call(endpoint, at -> maintenance.hashKv(at, rev)).join()));
       } catch (CompletionException e) {
         failure = context().reason(e);
         context()

@@ -42,9 +42,16 @@ final class EndpointHealthCommand extends EndpointsCommand {
     try {
       List<CompletableFuture<Health>> checks = new ArrayList<>();
       for (String endpoint : endpoints()) {
-        Client client = context().connect(endpoint);
-        clients.add(client);
-        checks.add(check(endpoint, client));
+        CompletableFuture<Health> check =
+            call(
+                endpoint,
+                address -> {
+                  Client client = context().connect(address);
+                  clients.add(client);
+                  return check(endpoint, client);
+                });
+        checks.add(
+            check.exceptionally(e -> new Health(endpoint, Duration.ZERO, context().reason(e))));
       }
       show(checks.stream().map(CompletableFuture::join).toList());
     } finally {

@@ -33,7 +33,7 @@ final class EndpointStatusCommand extends EndpointsCommand {
     boolean failed = false;
     for (String endpoint : endpoints()) {
       try {
-        StatusResult status = maintenance.status(address(endpoint)).join();
+        StatusResult status = call(endpoint, maintenance::status).join();
         statuses.add(status);
         found.add(new EndpointViews.Status(endpoint, status));
       } catch (CompletionException e) {

@@ -7,7 +7,9 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.cluster.MemberListResult;
 import io.cornerstone.internal.input.Endpoints;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import picocli.CommandLine.Option;
 
 /** Base class of commands that call each endpoint in turn. */
@@ -26,13 +28,10 @@ abstract class EndpointsCommand extends CtlCommand {
     }
     try {
       MemberListResult members = client().cluster().memberList().join();
-      List<String> urls =
-          members.members().stream()
-              .flatMap(member -> member.clientUrls().stream())
-              .map(Endpoints::target)
-              .toList();
-      warnOfPlainLogin(urls);
-      return urls;
+      return members.members().stream()
+          .flatMap(member -> member.clientUrls().stream())
+          .map(Endpoints::target)
+          .toList();
     } catch (CompletionException e) {
       throw new Failure(
           Failure.ERROR,
@@ -40,24 +39,22 @@ abstract class EndpointsCommand extends CtlCommand {
     }
   }
 
-  /** Only warns: etcdctl calls such URLs too, and scripts expect a line for each. */
-  private void warnOfPlainLogin(List<String> urls) {
+  /**
+   * Calls one of the {@link #endpoints}. Fails without a request if that would expose the login.
+   *
+   * @param request takes the endpoint in the form that the client needs
+   */
+  final <T> CompletableFuture<T> call(
+      String endpoint, Function<String, CompletableFuture<T>> request) {
     ClientConfig config = context().config();
     boolean hasLogin = config.credentials().isPresent() || config.tokenSupplier().isPresent();
-    List<String> plain = urls.stream().filter(url -> !Encryption.isPrivate(address(url))).toList();
-    if (hasLogin && !plain.isEmpty() && Encryption.hasOnlyPrivateEndpoints(client())) {
-      context()
-          .console()
-          .err()
-          .println(
-              "Warning: --cluster sends your password or token without encryption to "
-                  + String.join(", ", plain)
-                  + ". To avoid that, list the members in --endpoints and leave out --cluster.");
+    String address = context().options().withScheme(endpoint);
+    if (cluster && hasLogin && !Encryption.mayGetLoginOf(client()).test(address)) {
+      return CompletableFuture.failedFuture(
+          new IllegalStateException(
+              "not called, since it would get your password or token in plain text; let the member"
+                  + " advertise only https URLs, or list the members in --endpoints without --cluster"));
     }
-  }
-
-  /** Returns an endpoint in the form that the client takes. */
-  final String address(String endpoint) {
-    return context().options().withScheme(endpoint);
+    return request.apply(address);
   }
 }

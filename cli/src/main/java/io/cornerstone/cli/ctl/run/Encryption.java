@@ -1,27 +1,24 @@
 package io.cornerstone.cli.ctl.run;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.client.Diagnosis;
+import io.cornerstone.client.TlsFiles;
+import io.cornerstone.internal.input.PlainEndpoints;
+import java.util.List;
+import java.util.function.Predicate;
 
-/**
- * Tells whether the network can read a login. The rule is that of the client's member sync: TLS and
- * Unix sockets are private.
- */
+/** Applies the rule of the client's member sync to the URLs that a command calls. */
 public final class Encryption {
   private Encryption() {}
 
-  /** Returns whether the network cannot read the calls to this URL. */
-  public static boolean isPrivate(String url) {
-    String bare = Endpoints.clean(url);
-    return bare.startsWith("https://") || bare.startsWith("unix://");
-  }
-
   /**
-   * Returns whether all endpoints of a client are private. Asks the client, because only the
-   * records of an {@code srv} endpoint say whether it is encrypted.
+   * Returns a test of whether an advertised URL may get the login of a client. Asks the client for
+   * its endpoints, because only the records of an {@code srv} endpoint say whether it is encrypted.
    */
-  public static boolean hasOnlyPrivateEndpoints(Client client) {
-    return client.diagnose().join().endpoints().stream()
-        .allMatch(endpoint -> isPrivate(endpoint.address()));
+  public static Predicate<String> mayGetLoginOf(Client client) {
+    List<String> endpoints =
+        client.diagnose().join().endpoints().stream().map(Diagnosis.Endpoint::address).toList();
+    boolean hasTls = !client.config().tls().equals(TlsFiles.DEFAULT);
+    return url -> PlainEndpoints.mayCall(url, endpoints, hasTls);
   }
 }
