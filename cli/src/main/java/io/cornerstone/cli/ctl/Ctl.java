@@ -1,5 +1,7 @@
 package io.cornerstone.cli.ctl;
 
+import static io.cornerstone.cli.flags.CommandLine.withoutValue;
+
 import com.google.common.base.Throwables;
 import io.cornerstone.cli.ctl.command.CommandTree;
 import io.cornerstone.cli.ctl.run.Console;
@@ -207,7 +209,7 @@ public final class Ctl {
       return "unknown argument for \"%s\" (%s)".formatted(command, StrayPassword.REASON);
     }
     return e.isUnknownOption()
-        ? "unknown flag: " + first.split("=", 2)[0] // The value may be a secret.
+        ? "unknown flag: " + withoutValue(first)
         : "unknown command \"%s\" for \"%s\"".formatted(first, command);
   }
 

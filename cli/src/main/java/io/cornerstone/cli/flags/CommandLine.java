@@ -52,6 +52,11 @@ public final class CommandLine {
     return FlagValues.settle(table, line.given, line.warnings, false);
   }
 
+  /** Returns an unknown argument for an error. The value of a misspelled flag may be a password. */
+  public static String withoutValue(String argument) {
+    return argument.startsWith("-") ? argument.split("=", 2)[0] : argument;
+  }
+
   private void readArguments(List<String> arguments) {
     int next = 0;
     while (next < arguments.size() && !isOn("help")) {
@@ -87,7 +92,7 @@ public final class CommandLine {
           "an argument is not a valid flag. It is not shown, since it may be the user's password."
               + " See '--help'.");
     }
-    throw new BadUsageException("'" + first + "' is not a valid flag. See '--help'.");
+    throw new BadUsageException("'" + withoutValue(first) + "' is not a valid flag. See '--help'.");
   }
 
   private boolean lacksPassword(String userFlag, String passwordFlag) {
@@ -99,7 +104,9 @@ public final class CommandLine {
     Flag<?> flag = table.find(name.equals("h") ? "help" : name);
     if (flag == null) {
       throw BadUsageException.unreadable(
-          "flag provided but not defined: " + argument + ". See '--help' for the flags.");
+          "flag provided but not defined: "
+              + withoutValue(argument)
+              + ". See '--help' for the flags.");
     }
     return flag;
   }

@@ -138,7 +138,9 @@ public final class SnapshotCommand {
       }
       default ->
           throw new BadUsageException(
-              "snapshot " + action + ": the commands are snapshot restore and snapshot status");
+              "snapshot "
+                  + CommandLine.withoutValue(action)
+                  + ": the commands are snapshot restore and snapshot status");
     }
     return ExitCode.OK;
   }

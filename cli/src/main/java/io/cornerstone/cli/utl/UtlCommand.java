@@ -112,7 +112,9 @@ public final class UtlCommand {
       }
       default ->
           throw new BadUsageException(
-              "unknown command \"" + action + "\" for \"utl\"; see utl help");
+              "unknown command \""
+                  + CommandLine.withoutValue(action)
+                  + "\" for \"utl\"; see utl help");
     }
   }
 

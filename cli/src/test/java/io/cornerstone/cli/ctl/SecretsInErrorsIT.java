@@ -126,6 +126,26 @@ class SecretsInErrorsIT {
     assertThat(run.err()).isNotEmpty().doesNotContain("ront9");
   }
 
+  @Test
+  void aPromptDoesNotQuoteWhatFollowsAColonInTheName() {
+    CtlRun run = run("ctl user passwd root:Front9 --debug --endpoints=SERVER", "");
+    assertThat(run.out() + run.err()).contains("Password of root").doesNotContain("Front9");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ctl get a --pasword=Front9",
+        "console --pasword=Front9",
+        "utl --pasword=Front9 snapshot status a.db",
+        "utl snapshot --pasword=Front9 status a.db",
+        "utl snapshot status a.db --pasword=Front9",
+        "utl hashkv a.db -pasword=Front9"
+      })
+  void anUnknownFlagIsNamedWithoutItsValue(String line) {
+    assertThat(run(line, "").err()).contains("-pasword").doesNotContain("Front9");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

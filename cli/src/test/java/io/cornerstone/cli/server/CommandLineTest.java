@@ -80,10 +80,11 @@ class CommandLineTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"--nope", "-nope=1", "---name", "--Name=a"})
-  void anUnknownFlagIsNamed(String argument) {
+  void anUnknownFlagIsNamedWithoutItsValue(String argument) {
+    String name = argument.replaceFirst("=.*", "");
     assertThatThrownBy(() -> read(argument))
         .isInstanceOf(BadUsageException.class)
-        .hasMessage("flag provided but not defined: %s. See '--help' for the flags.", argument);
+        .hasMessage("flag provided but not defined: %s. See '--help' for the flags.", name);
   }
 
   @Test

@@ -152,7 +152,8 @@ class FlagStatesTest {
     assertThatThrownBy(() -> read(argument))
         .isInstanceOfSatisfying(
             BadUsageException.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.USAGE))
-        .hasMessageStartingWith("flag provided but not defined: " + argument);
+        .hasMessageStartingWith(
+            "flag provided but not defined: " + argument.replaceFirst("=.*", ""));
   }
 
   @Test

@@ -17,11 +17,13 @@ final class Passwords {
       String line = console.readLine();
       return line == null ? "" : line.strip();
     }
-    String first = console.readPassword("Password of " + user + ": ");
+    // A name may contain a colon, but the user may also have typed name:password, as for user add.
+    String shown = user.replaceFirst("(?s):.*", ":...");
+    String first = console.readPassword("Password of " + shown + ": ");
     if (first.isEmpty()) {
       throw Failure.arguments("empty password");
     }
-    String second = console.readPassword("Type password of " + user + " again for confirmation: ");
+    String second = console.readPassword("Type password of " + shown + " again for confirmation: ");
     if (!first.equals(second)) {
       throw Failure.arguments("given passwords are different");
     }
