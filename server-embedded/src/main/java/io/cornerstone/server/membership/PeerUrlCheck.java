@@ -9,7 +9,7 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Set;
 
-/** Validates the peer URLs of a new member. */
+/** Validates the peer URLs that a request gives a member. */
 public final class PeerUrlCheck {
   private static final Set<String> SCHEMES = Set.of("http", "https");
 
@@ -20,7 +20,18 @@ public final class PeerUrlCheck {
     if (urls.isEmpty()) {
       throw new RefusedException(EtcdError.MEMBER_BAD_URLS);
     }
-    return urls.stream().map(url -> check(url.strip())).sorted().toList();
+    return checkNoLogin(urls).stream().map(url -> check(url.strip())).sorted().toList();
+  }
+
+  /**
+   * Returns the URLs. Refuses one with a login with MEMBER_BAD_URLS: members never use it, and the
+   * member list would show it to every user.
+   */
+  public static List<String> checkNoLogin(List<String> urls) {
+    if (urls.stream().anyMatch(url -> !Endpoints.withoutLogin(url).equals(url))) {
+      throw new RefusedException(EtcdError.MEMBER_BAD_URLS);
+    }
+    return urls;
   }
 
   private static String check(String text) {

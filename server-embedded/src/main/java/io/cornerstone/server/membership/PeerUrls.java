@@ -36,13 +36,13 @@ public record PeerUrls(List<String> own, SortedMap<Long, List<URI>> others) {
     return new PeerUrls(own, others);
   }
 
-  /** Returns the URLs of a member for a message. As in etcd, an added URL may have a login. */
+  /** Returns the URLs of a member for a message. A stored URL may have a login. */
   static String withoutLogins(Member member) {
     return String.join(
         ",", member.getPeerURLsList().stream().map(Endpoints::withoutLogin).toList());
   }
 
-  /** Skips URLs without a host or port, since updates of a member are not validated. */
+  /** Skips URLs without a host or port, since an update of a member may have any form. */
   private static List<URI> usable(Member member) {
     final List<URI> urls = new ArrayList<>();
     for (String text : member.getPeerURLsList()) {

@@ -64,7 +64,10 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         () ->
             member
                 .membership()
-                .update(request.getID(), request.getPeerURLsList(), Callers.current())
+                .update(
+                    request.getID(),
+                    PeerUrlCheck.checkNoLogin(request.getPeerURLsList()),
+                    Callers.current())
                 .thenApply(response -> response.toBuilder().setHeader(header()).build()));
   }
 

@@ -7,7 +7,7 @@ import io.cornerstone.server.StartWarnings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The cluster stores a peer URL with a login, as etcd does. Messages leave the login out. */
+/** A stored peer URL may have a login, as in the data of etcd. Messages leave the login out. */
 class LoginInPeerUrlTest {
   @Test
   void theWarningOfAnUnusableUrl() throws Exception {

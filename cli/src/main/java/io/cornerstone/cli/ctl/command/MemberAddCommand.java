@@ -4,7 +4,6 @@ import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.client.cluster.Cluster;
 import io.cornerstone.client.cluster.MemberAddResult;
-import io.cornerstone.internal.input.Endpoints;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -52,7 +51,7 @@ final class MemberAddCommand extends CtlCommand {
     if (peerUrls.isEmpty()) {
       throw Failure.arguments("member peer urls not provided");
     }
-    List<String> urls = Endpoints.split(String.join(",", peerUrls));
+    List<String> urls = PeerUrlsOption.split(peerUrls);
     Cluster cluster = client().cluster();
     MemberAddResult result =
         await(learner ? cluster.memberAddLearner(urls) : cluster.memberAdd(urls));

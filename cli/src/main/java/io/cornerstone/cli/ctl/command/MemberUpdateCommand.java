@@ -2,7 +2,6 @@ package io.cornerstone.cli.ctl.command;
 
 import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
-import io.cornerstone.internal.input.Endpoints;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -29,7 +28,7 @@ final class MemberUpdateCommand extends CtlCommand {
     if (peerUrls.isEmpty()) {
       throw Failure.arguments("member peer urls not provided");
     }
-    List<String> urls = Endpoints.split(String.join(",", peerUrls));
+    List<String> urls = PeerUrlsOption.split(peerUrls);
     context()
         .show(
             new MemberViews.Changed(
