@@ -2,10 +2,10 @@ package io.cornerstone.cli.console;
 
 import io.cornerstone.cli.console.web.ConsoleSettings;
 import io.cornerstone.cli.console.web.PublicUrl;
-import io.cornerstone.cli.flags.UrlLogins;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.input.UrlLogins;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;

@@ -1,5 +1,6 @@
 package io.cornerstone.cli.flags;
 
+import io.cornerstone.internal.input.UrlLogins;
 import java.util.Locale;
 
 /**

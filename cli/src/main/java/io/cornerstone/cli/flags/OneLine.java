@@ -1,5 +1,7 @@
 package io.cornerstone.cli.flags;
 
+import io.cornerstone.internal.input.UrlLogins;
+
 /** Reduces messages to a single line; they may contain text from the user or the system. */
 public final class OneLine {
   private OneLine() {}

@@ -24,6 +24,9 @@ class LoginsInMessagesTest {
           a=http://a:1,b=http://root:pw@b:1   | a=http://a:1,b=http://...@b:1
           http://a:pw@a:1,http://b:pw@b:1     | http://...@a:1,http://...@b:1
           a=http://a:pw@a:1,n@b=http://b:1    | a=http://...@a:1,n@b=http://b:1
+          cannot use dns:///root:pw@name      | cannot use dns:///...@name
+          cannot use unix://root:pw@a:1       | cannot use unix://...@a:1
+          unix:///run/a@b,root:pw@host:1      | unix:///run/a@b,...@host:1
           --endpoints=root:pw@host:2379       | --endpoints=...@host:2379
           """)
   void hidesALogin(String message, String shown) {

@@ -8,13 +8,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The syntax that all endpoints and URLs of members have in common. */
 public final class Endpoints {
   private static final CharMatcher QUOTES = CharMatcher.anyOf("\"'\u201C\u201D\u2018\u2019");
-  private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+]*://");
+  private static final Pattern SCHEME = Pattern.compile(UrlLogins.SCHEME);
 
   /**
    * Host names that resolvers and etcd accept, but {@link URI} does not: those with an underscore,
@@ -25,27 +24,7 @@ public final class Endpoints {
 
   private static final Pattern USER_INFO = Pattern.compile("^(?!unix:/)([\\w+]+://+)?[^/?#]*@");
 
-  /** What can precede a URL in a list or a message: separators, brackets, quotes and a name. */
-  private static final String BEFORE_URL = "[\\s,;(\\[\"']*+(?:[\\w.-]+=)?";
-
-  private static final String HOST = "(?:\\[[\\w:.%-]+]|[\\w.-]+)";
-
-  /** The place in a text at which another URL with a scheme begins. */
-  private static final Pattern NEXT_URL =
-      Pattern.compile("(?=[\\s,;][(\\[\"']*+(?:[\\w.-]+=)?" + SCHEME + ")");
-
-  /** The name of a socket file, in which an {@code @} is a character like any other. */
-  private static final String SOCKET_FILE = "unixs?:/(?!/[^/:]*:.*@)";
-
-  /** What precedes a login: a scheme with a name server, any scheme, or one that lacks a sign. */
-  private static final String BEFORE_LOGIN =
-      "(?:dns|dns\\+https|srv)://" + HOST + "(?::\\d+)?/|[\\w+]+://++|https?:?/++";
-
-  /** A login ends at the last {@code @}, since a password can contain any character. */
-  private static final Pattern LOGIN =
-      Pattern.compile(
-          "(?is)^(?!%s%s)(%s(?:%s))?.*@"
-              .formatted(BEFORE_URL, SOCKET_FILE, BEFORE_URL, BEFORE_LOGIN));
+  private static final String HOST = UrlLogins.HOST;
 
   /** A part of a list that can be an endpoint by itself. Every valid endpoint matches. */
   private static final Pattern WHOLE =
@@ -70,7 +49,10 @@ public final class Endpoints {
   /** Scheme, host, port and a path: all of an endpoint that cannot be a password. */
   private static final Pattern HARMLESS =
       Pattern.compile(
-          "([\\w+]+://+)?(\\.\\.\\.@)?(\\[[\\w:.%]*]|[\\w.-]*)(:\\d{0,5}(?![^/\\s]))?"
+          "(("
+              + UrlLogins.BEFORE_LOGIN
+              + ")?\\.\\.\\.@|[\\w+]+://+)?"
+              + "(\\[[\\w:.%]*]|[\\w.-]*)(:\\d{0,5}(?![^/\\s]))?"
               + "(/[\\w./-]*(:\\d{1,5}$)?)?");
 
   /** Spaces or a semicolon between a port and either the end or another host with a port. */
@@ -222,10 +204,7 @@ public final class Endpoints {
    * #withoutUserInfo} is for that. Call it before a list is split at its commas.
    */
   public static String withoutLogin(String endpoint) {
-    return NEXT_URL
-        .splitAsStream(endpoint)
-        .map(url -> LOGIN.matcher(url).replaceFirst("$1"))
-        .collect(Collectors.joining());
+    return UrlLogins.replace(endpoint, "");
   }
 
   /** Returns an endpoint, which may be malformed, with dots for what may be a password. */
@@ -233,7 +212,7 @@ public final class Endpoints {
     if (endpoint.startsWith("unix:///")) {
       return endpoint.replaceFirst("(?s)\\s.*", "...");
     }
-    final String masked = endpoint.replaceFirst("(?s)^([\\w+]+://++)?.*@", "$1...@");
+    final String masked = UrlLogins.replace(endpoint, "...@");
     final Matcher harmless = HARMLESS.matcher(masked);
     return harmless.lookingAt() && harmless.end() < masked.length()
         ? harmless.group() + "..."
