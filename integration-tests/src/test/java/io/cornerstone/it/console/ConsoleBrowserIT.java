@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.Credentials;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.auth.Permission;
 import io.cornerstone.client.codec.Codec;
@@ -89,6 +91,18 @@ class ConsoleBrowserIT {
       browser.open(console.url(), "locks?prefix=plain");
       browser.click("plain");
       browser.awaitText("main", "probably", session.leaseId().hex(), "an old process");
+    }
+  }
+
+  @Test
+  void pagesWorkAtAnAddressWithAToken() {
+    client.kv().put("behind-a-token", "shown").join();
+    ClientConfig config = RunningConsole.config(cluster).withCredentials(new Credentials("a", "b"));
+    try (RunningConsole own = new RunningConsole(config, false)) {
+      browser.open(own.url(), "keys");
+      browser.click("behind-a-token");
+      browser.awaitText("main", "shown");
+      browser.leave();
     }
   }
 

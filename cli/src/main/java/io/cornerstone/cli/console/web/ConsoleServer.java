@@ -73,11 +73,13 @@ public final class ConsoleServer implements AutoCloseable {
         hosts.add(0, host.equals("[0:0:0:0:0:0:0:1]") ? "[::1]" : host);
       }
       String authority = (hosts.isEmpty() ? "localhost" : hosts.get(0)) + ":";
-      URI url = URI.create(scheme + "://" + authority + server.getAddress().getPort() + "/");
+      AccessToken token = settings.needsToken() ? AccessToken.random() : AccessToken.NONE;
+      URI url =
+          URI.create(scheme + "://" + authority + server.getAddress().getPort() + token.root());
       ConsoleServer console = new ConsoleServer(server, logins, url);
       Api api = new Api(settings.allowsWrites(), THREADS_MAX / 2);
       RequestGuard guard = new RequestGuard(scheme, hosts, settings.publicUrl());
-      console.serve(new Router(settings, guard, logins, api, new RefusalLog(clock, log)));
+      console.serve(new Router(settings, guard, token, logins, api, new RefusalLog(clock, log)));
       return console;
     } catch (IOException | RuntimeException e) {
       logins.close();
@@ -112,7 +114,7 @@ public final class ConsoleServer implements AutoCloseable {
             logins::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Returns the address to open in a browser. */
+  /** Returns the address to open in a browser. It is a secret if it has a token. */
   public URI url() {
     return url;
   }

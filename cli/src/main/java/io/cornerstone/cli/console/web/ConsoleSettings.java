@@ -66,6 +66,18 @@ public record ConsoleSettings(
     return !isLoopback() || publicUrl.filter(PublicUrl::isOpen).isPresent();
   }
 
+  /**
+   * Returns whether a request without a login could see more than its sender could in the cluster.
+   * At a public URL, people log in, or the proxy guards the access.
+   */
+  boolean needsToken() {
+    boolean hasIdentity =
+        hasUser(client)
+            || client.tls().certificate().isPresent()
+            || client.tls().sharedSecretKey().isPresent();
+    return hasIdentity && isLoopback() && publicUrl.isEmpty();
+  }
+
   boolean isLoopback() {
     return address.getAddress().isLoopbackAddress();
   }

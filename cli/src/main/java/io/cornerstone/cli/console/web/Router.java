@@ -26,14 +26,21 @@ final class Router implements HttpHandler {
 
   private final ConsoleSettings settings;
   private final RequestGuard guard;
+  private final AccessToken accessToken;
   private final Logins logins;
   private final Api api;
   private final RefusalLog refusals;
 
   Router(
-      ConsoleSettings settings, RequestGuard guard, Logins logins, Api api, RefusalLog refusals) {
+      ConsoleSettings settings,
+      RequestGuard guard,
+      AccessToken accessToken,
+      Logins logins,
+      Api api,
+      RefusalLog refusals) {
     this.settings = settings;
     this.guard = guard;
+    this.accessToken = accessToken;
     this.logins = logins;
     this.api = api;
     this.refusals = refusals;
@@ -42,8 +49,12 @@ final class Router implements HttpHandler {
   @Override
   public void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
-      String requested = requireNonNullElse(exchange.getRequestURI().getRawPath(), "");
-      String path = settings.publicUrl().map(url -> url.ownPath(requested)).orElse(requested);
+      String requested = rawPath(exchange);
+      String path =
+          settings
+              .publicUrl()
+              .map(url -> url.ownPath(requested))
+              .orElse(AccessToken.removeFrom(requested));
       Reply reply;
       try {
         reply = route(path, exchange);
@@ -57,6 +68,10 @@ final class Router implements HttpHandler {
       }
       reply.send(exchange);
     }
+  }
+
+  private static String rawPath(HttpExchange exchange) {
+    return requireNonNullElse(exchange.getRequestURI().getRawPath(), "");
   }
 
   private static Refusal unexpected(RuntimeException thrown) {
@@ -90,6 +105,9 @@ final class Router implements HttpHandler {
       return Reply.done();
     }
     Viewer viewer = logins.viewer(token(exchange));
+    if (!logins.isLogin(viewer)) {
+      accessToken.check(rawPath(exchange));
+    }
     try {
       return isPost ? write(name, viewer, exchange) : read(name, viewer, exchange);
     } catch (RuntimeException e) {
