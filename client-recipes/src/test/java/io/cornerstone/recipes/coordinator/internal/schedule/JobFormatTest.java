@@ -25,8 +25,12 @@ class JobFormatTest {
 
   @BeforeEach
   void readFixture() throws IOException {
-    String text =
-        Resources.toString(requireNonNull(getClass().getResource("job-keys-v1.txt")), UTF_8);
+    keys.addAll(fixture("job-keys-v1.txt"));
+  }
+
+  private static List<KeyValue> fixture(String name) throws IOException {
+    List<KeyValue> keys = new ArrayList<>();
+    String text = Resources.toString(requireNonNull(JobFormatTest.class.getResource(name)), UTF_8);
     String[] entries = text.replace("\r", "").split("(?m)^> ", -1);
     for (int i = 1; i < entries.length; i++) {
       String[] parts = entries[i].split("[ \n]", 3);
@@ -34,6 +38,7 @@ class JobFormatTest {
       LeaseId lease = new LeaseId(Long.parseLong(parts[1], 16));
       keys.add(new KeyValue(Bytes.of(parts[0]), Bytes.of(value), i, i, 1, lease));
     }
+    return keys;
   }
 
   @Test
@@ -76,12 +81,13 @@ class JobFormatTest {
   }
 
   @Test
-  void anAttemptCanCountShutdowns() {
-    Bytes plain = keys.get(0).value();
-    Bytes stored = Bytes.of(plain.utf8().replaceFirst("cutOffs=\\d+", "cutOffs=3\nshutdowns=2"));
+  void anAttemptCanCountShutdowns() throws IOException {
+    Bytes stored = fixture("job-keys-0.13.0.txt").get(0).value();
     JobState state = JobState.decode(stored).orElseThrow();
     assertThat(state.attempt().orElseThrow().usedRepeats()).isOne();
     assertThat(state.encode()).isEqualTo(stored);
+    JobState plain = JobState.decode(keys.get(0).value()).orElseThrow();
+    assertThat(plain.attempt().orElseThrow().shutdowns()).isZero();
   }
 
   @Test
