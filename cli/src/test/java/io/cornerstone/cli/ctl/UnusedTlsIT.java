@@ -76,6 +76,18 @@ class UnusedTlsIT {
   }
 
   @Test
+  void migrateV2NamesTheFlagOfTheOtherServer() {
+    String line = "migrate-v2 --endpoints=%s --from-cacert=%s --from=%s";
+
+    CtlRun run = CtlRun.of(line.formatted(loopback, ca, remote.replace("//", "//root:hush@")));
+
+    assertThat(run.exitCode()).isEqualTo(128);
+    assertThat(run.err())
+        .contains("write https:// in --from, or remove --from-cacert")
+        .doesNotContain("hush");
+  }
+
+  @Test
   void ctlCallsLoopbackAndEachEndpointOfAMixedList() {
     String options = " --cacert=" + ca + " --endpoints=";
     String mixed = options + remote + "," + loopback.replace("http:", "https:");

@@ -10,10 +10,7 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.PlainEndpoints;
 import io.cornerstone.protocol.EtcdError;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -93,14 +90,7 @@ final class MakeMirrorCommand extends CtlCommand {
     GlobalOptions.Server server =
         new GlobalOptions.Server(destCacert, destCert, destKey, destInsecureTransport);
     ClientConfig config = context().options().anonymousConfig(server, Endpoints.split(destination));
-    List<String> tlsNames = new ArrayList<>();
-    if (!destCacert.isEmpty()) {
-      tlsNames.add("--dest-cacert");
-    }
-    if (!destCert.isEmpty()) {
-      tlsNames.addAll(List.of("--dest-cert", "--dest-key"));
-    }
-    PlainEndpoints.requireTlsUsed(config.endpoints(), "the destination", tlsNames);
+    server.requireTlsUsed(config.endpoints(), "the destination", "--dest-");
     Credentials credentials = GlobalOptions.credentials(destUser, destPassword, console);
     return credentials == null ? config : config.withCredentials(credentials);
   }

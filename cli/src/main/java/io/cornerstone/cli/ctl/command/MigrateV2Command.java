@@ -91,7 +91,9 @@ final class MigrateV2Command extends CtlCommand {
     URI url =
         V2Client.parseUrl(from.replaceFirst("(/v2/keys)?/*$", "/v2/keys"))
             .orElseThrow(() -> Failure.arguments("--from must be an http or https URL"));
-    TlsFiles tls = new GlobalOptions.Server(cacert, cert, key, true).tls();
+    GlobalOptions.Server server = new GlobalOptions.Server(cacert, cert, key, true);
+    TlsFiles tls = server.tls();
+    server.requireTlsUsed(List.of(url.toString()), "--from", "--from-");
     context().printLine("hidden nodes of another server are copied only if their paths are given");
     return V2Source.ofServer(new V2Client(url, tls, Proxy.NO_PROXY, timeout));
   }

@@ -319,6 +319,22 @@ public final class GlobalOptions {
           : files.withCertificate(FileNames.path(cert), FileNames.path(key));
     }
 
+    /**
+     * Refuses files that no endpoint uses, as {@link PlainEndpoints#requireTlsUsed} does.
+     *
+     * @param flagPrefix the start of the flags for the files, such as {@code --dest-}
+     */
+    public void requireTlsUsed(List<String> endpoints, String endpointsName, String flagPrefix) {
+      List<String> flags = new ArrayList<>();
+      if (!cacert.isEmpty()) {
+        flags.add(flagPrefix + "cacert");
+      }
+      if (!cert.isEmpty()) {
+        flags.addAll(List.of(flagPrefix + "cert", flagPrefix + "key"));
+      }
+      PlainEndpoints.requireTlsUsed(endpoints, endpointsName, flags);
+    }
+
     /** Adds {@code https} to an endpoint without a scheme if the settings require TLS. */
     public String withScheme(String endpoint) {
       boolean usesTls = !insecureTransport || !cacert.isEmpty() || !cert.isEmpty();
