@@ -18,7 +18,8 @@ abstract class ConfigurationPage extends Surroundings {
 
   void example() throws Exception {
     LiveConfig<Long> threads =
-        LiveConfig.openWithDefault(client, "config/threads", Codec.DECIMAL, 4L).ready().join();
+        LiveConfig.openWithDefault(client, "config/threads", Codec.DECIMAL, 4L);
+    threads.ready().join();
     threads.listen(count -> resize(count));
   }
 }

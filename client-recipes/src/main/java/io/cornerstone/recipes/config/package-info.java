@@ -3,7 +3,8 @@
  *
  * <pre>{@code
  * LiveConfig<Long> threads =
- *     LiveConfig.openWithDefault(client, "config/threads", Codec.DECIMAL, 4L).ready().join();
+ *     LiveConfig.openWithDefault(client, "config/threads", Codec.DECIMAL, 4L);
+ * threads.ready().join();
  * threads.listen(count -> resize(count));
  * }</pre>
  */
