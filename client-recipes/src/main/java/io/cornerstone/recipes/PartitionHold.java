@@ -19,9 +19,10 @@ import java.util.function.Function;
  * #write}, and stays set, so both can store the last state of a task that was interrupted.
  *
  * <p>A release gives the partition up; it is then assigned again, usually to the same instance. In
- * a callback of a {@link Partitions.Listener}, use {@link #close}, which returns at once there. A
- * callback that calls {@link #release} is awaited only for the close timeout. Listeners for release
- * requests are never called.
+ * a callback of a {@link Partitions.Listener}, use {@link #close}, which returns at once there. The
+ * partition moves only when that callback has returned. If the callback waits for {@link #release},
+ * that future completes after the close timeout, before the move. Listeners for release requests
+ * are never called.
  */
 public final class PartitionHold extends CoordinatedHold {
   private final Function<Optional<Conversion>, Optional<Bytes>> reader;

@@ -2,6 +2,8 @@ package io.cornerstone.recipes.lock;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
@@ -9,11 +11,13 @@ import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Slot;
+import io.cornerstone.recipes.internal.plumbing.Threads;
 import io.cornerstone.recipes.internal.thread.LockSource;
 import io.cornerstone.recipes.internal.thread.NestedWaits;
 import io.cornerstone.recipes.internal.thread.ThreadHabits.Tracker;
 import io.cornerstone.recipes.internal.thread.ThreadLock;
 import io.cornerstone.recipes.session.Session;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
+import java.util.function.BooleanSupplier;
 
 /**
  * A {@link Mutex} as a {@link Lock}: reentrant per thread and blocking, for code that expects this
@@ -109,8 +114,32 @@ public final class MutexLock implements Lock {
     }
 
     private Hold report(Hold hold) {
-      held.put(NestedWaits.of(session).hold(List.of(name), Tracker.NONE));
+      Registration note = NestedWaits.of(session).hold(List.of(name), Tracker.NONE);
+      CompletableFuture<Void> unlocked = beginWork();
+      held.put(
+          () -> {
+            note.close();
+            unlocked.complete(null);
+          });
       return hold;
+    }
+
+    /**
+     * Keeps a closed session from being revoked under the calling thread, until the result is
+     * completed. No loss stops that thread, so it needs no time to stop.
+     */
+    private CompletableFuture<Void> beginWork() {
+      Thread owner = Thread.currentThread();
+      BooleanSupplier isExempt =
+          () ->
+              owner.equals(Thread.currentThread())
+                  || Threads.isGone(owner)
+                  || Threads.isIdleInPool(owner);
+      CompletableFuture<Void> ended = new ParkingFuture<>();
+      Environment.of(client())
+          .leaseWork()
+          .add(session.leaseId().value(), Duration.ZERO, ended, isExempt);
+      return ended;
     }
 
     @Override

@@ -443,9 +443,10 @@ public final class Session implements AutoCloseable {
    * until the TTL has passed. Has no effect if the session or the client is already closed.
    *
    * <p>Work in {@link io.cornerstone.recipes.Hold#call} or {@code callAsync} is stopped, and the
-   * keys stay until it has ended or the lease has expired. If it still runs after the call timeout,
-   * the future completes although the keys exist. Work that closes the session on its own thread is
-   * not awaited.
+   * keys stay until it has ended or the lease has expired. A thread that runs under a {@link
+   * io.cornerstone.recipes.lock.MutexLock} is not stopped, but the keys stay in the same way until
+   * it unlocks. If work still runs after the call timeout, the future completes although the keys
+   * exist. Work that closes the session on its own thread is not awaited.
    */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -220,6 +221,7 @@ class ReleaseUnderWorkSimulationTest {
           try (CapturedLog log = new CapturedLog()) {
             scene.assertWaitsForTheQuery(way.giveUp(scene));
             assertThat(log.lines("Scene.query(")).hasSize(1);
+            assertThat(log.lines("still runs")).hasSize(1);
           }
         });
   }
@@ -412,6 +414,73 @@ class ReleaseUnderWorkSimulationTest {
           pair.world.await(scene.begun);
           scene.close(share);
           scene.assertWaitsForTheQuery(scene.nextOwner());
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCallbackThatReleasesItsOwnPartitionIsAwaited(boolean isOnRevoked) {
+    Pair.run(
+        pair -> {
+          Scene scene = new Scene(pair);
+          Consumer<PartitionHold> releases =
+              hold -> {
+                hold.release();
+                scene.query();
+              };
+          Partitions share =
+              pair.anna.partitions(
+                  NAME,
+                  1,
+                  isOnRevoked
+                      ? listener(PartitionHold::close, releases)
+                      : listener(releases, hold -> {}));
+          pair.world.await(scene.begun);
+          scene.close(share);
+          scene.assertWaitsForTheQuery(scene.nextOwner());
+        });
+  }
+
+  @Test
+  void aClosedSessionIsRevokedWhenAnotherThreadHasUnlocked() {
+    Pair.run(
+        pair -> {
+          Scene scene = new Scene(pair);
+          Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
+          Lock lock = new Mutex(session, NAME).asLock();
+          var unused =
+              onThread(
+                  pair.anna,
+                  () -> {
+                    lock.lock();
+                    try {
+                      scene.query();
+                    } finally {
+                      lock.unlock();
+                    }
+                  });
+          pair.world.await(scene.begun);
+          scene.close(session);
+          scene.assertWaitsForTheQuery(new Mutex(scene.bert, NAME).acquire());
+        });
+  }
+
+  @Test
+  void aThreadCanCloseTheSessionOfItsOwnLock() {
+    Pair.run(
+        pair -> {
+          Scene scene = new Scene(pair);
+          Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
+          var unused =
+              onThread(
+                  pair.anna,
+                  () -> {
+                    new Mutex(session, NAME).asLock().lock();
+                    session.close();
+                    scene.query();
+                  });
+          pair.world.await(scene.begun);
+          assertThat(pair.keys(NAME + "/")).isZero();
         });
   }
 }

@@ -11,6 +11,8 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.PartitionHold;
+import io.cornerstone.recipes.Partitions;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.recovery.CapturedLog;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Work is stuck only in code of the user, and not while a recipe waits for the cluster. */
 class StuckReportSimulationTest {
-  private static final String STUCK = "is stuck";
+  private static final String STUCK = "still runs";
 
   /** Obeys its interrupt, and cleans up for half a second. */
   private static void obey(Pair pair, CompletableFuture<Void> begun) throws InterruptedException {
@@ -29,9 +31,13 @@ class StuckReportSimulationTest {
     try {
       hang(pair.anna);
     } finally {
-      Deadline.after(SECOND.dividedBy(2), pair.anna.client())
-          .awaitUninterruptibly(new CompletableFuture<>());
+      cleanUp(pair);
     }
+  }
+
+  private static void cleanUp(Pair pair) {
+    Deadline.after(SECOND.dividedBy(2), pair.anna.client())
+        .awaitUninterruptibly(new CompletableFuture<>());
   }
 
   private static void handle(Pair pair, QueueOptions options, Pair.Step handler) throws Exception {
@@ -99,6 +105,33 @@ class StuckReportSimulationTest {
                   hold.saveCheckpoint(Bytes.of("last"));
                 }
               });
+          assertThat(reportsInOutage(pair, begun)).isEmpty();
+        });
+  }
+
+  @Test
+  void onRevokedIsNotStuckInItsLastCheckpoint() {
+    Pair.run(
+        pair -> {
+          CompletableFuture<Void> begun = new CompletableFuture<>();
+          Partitions share =
+              pair.anna.partitions(
+                  "p",
+                  1,
+                  new Partitions.Listener() {
+                    @Override
+                    public void onAssigned(int partition, PartitionHold hold) {
+                      begun.complete(null);
+                    }
+
+                    @Override
+                    public void onRevoked(int partition, PartitionHold hold) {
+                      cleanUp(pair);
+                      hold.saveCheckpoint(Bytes.of("last"));
+                    }
+                  });
+          pair.world.await(begun);
+          var unused = onThread(pair.anna, share::close);
           assertThat(reportsInOutage(pair, begun)).isEmpty();
         });
   }

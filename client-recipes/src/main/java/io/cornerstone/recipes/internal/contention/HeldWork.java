@@ -98,8 +98,9 @@ public final class HeldWork {
     boolean isOnCallingThread();
   }
 
-  /** A future of work that never completes if one of its threads calls {@code System.exit}. */
-  public interface MayLoseThread {
+  /** A future of work that runs as tasks. Each task logs its own stack if it is stuck. */
+  public interface OfTasks {
+    /** Whether a task has called {@code System.exit}, so that the future never completes. */
     boolean isThreadGone();
   }
 
@@ -284,11 +285,14 @@ public final class HeldWork {
     Thread running = thread;
     return running != null
         ? Threads.isGone(running)
-        : future instanceof MayLoseThread threads && threads.isThreadGone();
+        : future instanceof OfTasks tasks && tasks.isThreadGone();
   }
 
   /** Logs the stack of work that delays a release, unless its task does that. */
   void warnIfStuck(Duration patience) {
+    if (future instanceof OfTasks) {
+      return;
+    }
     Registration warning =
         execution.reportIfStuck(
             patience,

@@ -26,7 +26,7 @@ public final class CallbackTerm {
    * second callback has returned.
    */
   private final class End extends ParkingFuture<WorkEnd>
-      implements HeldWork.QuickToCancel, HeldWork.MayLoseThread {
+      implements HeldWork.QuickToCancel, HeldWork.OfTasks {
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
       mustEnd.complete(null); // The hold itself interrupts the first callback.

@@ -236,15 +236,17 @@ public final class OwnedPartition extends AbstractHold {
 
   /**
    * A release from {@code onAssigned} must still wait for {@code onRevoked}, so a callback is not
-   * detached as a task is. But it may be waiting for the result, so the release waits for that one
-   * call only for its patience.
+   * detached as a task is. But it may be waiting for the result, so it gets one after the patience.
+   * The key still stays until the callbacks have returned.
    */
   @Override
   public CompletableFuture<ReleaseOutcome> release() {
+    CompletableFuture<ReleaseOutcome> result = gone.copy();
+    Runnable answer = () -> result.complete(ReleaseOutcome.RELEASED);
     callbackOfCaller()
-        .ifPresent(own -> Timeouts.limit(client, own.returned(), store.patience(), work::forfeit));
+        .ifPresent(own -> Timeouts.limit(client, own.returned(), store.patience(), answer));
     beginRelease();
-    return gone.copy();
+    return result;
   }
 
   /** A callback does not wait, because the release waits for it. */
