@@ -357,6 +357,20 @@ class ReleaseUnderWorkSimulationTest {
   }
 
   @Test
+  void aForcedReleaseOfOneLockDoesNotWaitForTheOthersOfItsHold() {
+    Pair.run(
+        pair -> {
+          Scene scene = new Scene(pair);
+          Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
+          scene.close(scene.queryUnder(new MultiLock(session, List.of(NAME, "b")).acquire()));
+          var unused = new Mutex(scene.bert, NAME).requestRelease("test", SECOND);
+          pair.world.advance(WAIT);
+          assertThat(pair.keys(NAME + "/")).isZero();
+          scene.assertWaitsForTheQuery(new Mutex(scene.bert, "b").acquire());
+        });
+  }
+
+  @Test
   void theDelayAfterALossBeginsAlthoughAReleaseWaits() {
     Pair.run(
         pair -> {

@@ -267,10 +267,12 @@ public class OwnedKey extends AbstractHold {
             .thenCompose(
                 hasEnded -> {
                   watch.close(); // Until here, it can report a forced release.
-                  if (!hasEnded) {
-                    whenWorkAbandoned.run();
+                  if (hasEnded) {
+                    return place.remove(answers, joint);
                   }
-                  return place.remove(answers, joint);
+                  whenWorkAbandoned.run();
+                  JointDeletion.skip(joint); // The other keys may still wait for the work.
+                  return place.remove(answers, null);
                 })
             .whenComplete(
                 (existed, refusal) -> {
