@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
 
@@ -56,12 +57,16 @@ final class IdentityTexts {
 
   /** Other text can stand before the name of the class, as in {@code accounts.shop.Account}. */
   private static Optional<String> classAtEndOf(String words, @Nullable ClassLoader loader) {
+    // A loader keeps each name that it has failed to load, and these names come from data.
+    if (!new ClassPathResource(words.replace('.', '/') + ".class", loader).exists()) {
+      int dot = words.indexOf('.');
+      return dot < 0 ? Optional.empty() : classAtEndOf(words.substring(dot + 1), loader);
+    }
     try {
       Class<?> type = Class.forName(words, false, loader);
       return hasIdentityHash(type) ? Optional.of(words) : Optional.empty();
     } catch (ClassNotFoundException | LinkageError noClass) {
-      int dot = words.indexOf('.');
-      return dot < 0 ? Optional.empty() : classAtEndOf(words.substring(dot + 1), loader);
+      return Optional.empty();
     }
   }
 
