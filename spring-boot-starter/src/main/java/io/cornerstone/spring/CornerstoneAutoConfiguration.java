@@ -158,7 +158,7 @@ public final class CornerstoneAutoConfiguration {
   @Bean
   OwnClientCheck cornerstoneOwnClientCheck(
       ConfigurableApplicationContext context, CornerstoneProperties properties) {
-    return new OwnClientCheck(context, properties);
+    return new OwnClientCheck(context, properties, CornerstoneAutoConfiguration.class);
   }
 
   @Bean

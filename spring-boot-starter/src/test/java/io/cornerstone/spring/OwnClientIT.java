@@ -8,6 +8,7 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.testkit.host.Ports;
+import io.cornerstone.testkit.namespace.TestNamespace;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -64,7 +65,7 @@ class OwnClientIT {
           .run(
               context ->
                   assertThat(Contexts.analysisOf(context))
-                      .contains("cornerstone.key-prefix", "withKeyPrefix(\"shop/\")", REMEDY));
+                      .contains("cornerstone.key-prefix", "shop/", "withKeyPrefix", REMEDY));
     }
   }
 
@@ -106,10 +107,75 @@ class OwnClientIT {
             configured.withBean(Client.class, clientOf(theirs + "," + ours, "")),
             prefixed.withBean(Client.class, clientOf(theirs, "shop/")),
             prefixed.withBean(Client.class, clientOf(theirs, "shop/eu/")))) {
-      each.run(
-          context ->
-              assertThat(context.getBean(Coordinator.class).client())
-                  .isSameAs(context.getBean(Client.class)));
+      assertStarts(each);
     }
+  }
+
+  private static void assertStarts(ApplicationContextRunner runner) {
+    runner.run(
+        context ->
+            assertThat(context.getBean(Coordinator.class).client())
+                .isSameAs(context.getBean(Client.class)));
+  }
+
+  @Test
+  void localhostIsTheLoopbackAddress() {
+    String byName = ours.replace("127.0.0.1", "localhost");
+    assertStarts(configured.withBean(Client.class, clientOf(byName, "")));
+    for (String address : List.of(ours, ours.replace("127.0.0.1", "[::1]"))) {
+      assertStarts(
+          runner
+              .withPropertyValues("cornerstone.endpoints=http://" + byName)
+              .withBean(Client.class, clientOf(address, "")));
+    }
+  }
+
+  @Test
+  void emptyEndpointsContradictNoClient() {
+    assertStarts(
+        runner
+            .withPropertyValues("cornerstone.endpoints=")
+            .withBean(Client.class, clientOf(theirs, "")));
+  }
+
+  @Test
+  void aClientOfATestNamespaceHasThePrefixOfThatNamespace() {
+    try (TestNamespace keys = TestNamespace.open();
+        TestNamespace other = TestNamespace.open()) {
+      assertStarts(Contexts.on(keys).withBean(Client.class, keys::newClient));
+      Contexts.on(keys)
+          .withBean(Client.class, other::newClient)
+          .run(
+              context ->
+                  assertThat(Contexts.analysisOf(context)).contains(keys.prefix(), other.prefix()));
+    }
+  }
+
+  static class SameName {
+    @Bean
+    Client cornerstoneClient() {
+      return clientOf("127.0.0.1:" + Ports.free(), "").get();
+    }
+  }
+
+  @Test
+  void aClientWithTheNameOfTheStartersIsCheckedToo() {
+    prefixed
+        .withUserConfiguration(SameName.class)
+        .run(context -> assertThat(Contexts.analysisOf(context)).contains("shop/", REMEDY));
+  }
+
+  @Test
+  void theClientOfAParentContextIsLeftToThatContext() {
+    configured.run(
+        parent ->
+            prefixed
+                .withParent(parent)
+                .run(
+                    child -> {
+                      assertThat(child).hasNotFailed();
+                      assertThat(parent.getBeanFactory().containsSingleton("cornerstoneClient"))
+                          .isFalse();
+                    }));
   }
 }

@@ -17,13 +17,14 @@ import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.view.Namespace;
 import io.cornerstone.client.watch.Watch;
+import io.cornerstone.internal.environment.PrefixedClient;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** A client that sees only the keys of one test, and refuses calls that affect other tests. */
-final class NamespacedClient implements Client {
+final class NamespacedClient implements Client, PrefixedClient {
   private final Client client;
   private final Namespace keys;
   private final Kv kv; // Nested transactions recognize a namespace by this object.
@@ -109,6 +110,11 @@ final class NamespacedClient implements Client {
   @Override
   public ClientConfig config() {
     return client.config();
+  }
+
+  @Override
+  public String prefixInStore() {
+    return PrefixedClient.prefixOf(client) + keys.prefix().utf8();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.internal.environment.PrefixedClient;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
 import java.util.Collections;
@@ -9,15 +10,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.type.MethodMetadata;
 
 /**
  * Refuses a client of the application that replaces the starter's, and contradicts the configured
  * endpoints or key prefix. Its locks would not exclude those of instances that follow the settings.
  */
 public final class OwnClientCheck implements SmartInitializingSingleton {
+  private static final String OUR_CLIENT = "cornerstoneClient";
   private static final String REPLACES =
       "The application's own bean of the type Client replaces the starter's, ";
   private static final String SECOND_CLIENT =
@@ -26,19 +30,28 @@ public final class OwnClientCheck implements SmartInitializingSingleton {
 
   private final ConfigurableApplicationContext context;
   private final CornerstoneProperties properties;
+  private final Class<?> starter;
 
-  public OwnClientCheck(ConfigurableApplicationContext context, CornerstoneProperties properties) {
+  /**
+   * @param starter the class that declares the starter's client
+   */
+  public OwnClientCheck(
+      ConfigurableApplicationContext context, CornerstoneProperties properties, Class<?> starter) {
+    this.starter = starter;
     this.context = context;
     this.properties = properties;
   }
 
-  /** A lazy client is checked only when the starter's coordinator gets it. */
+  /**
+   * A lazy client, or a parent context's, is checked only when the starter's coordinator gets it.
+   */
   @Override
   public void afterSingletonsInstantiated() {
     ConfigurableListableBeanFactory beans = context.getBeanFactory();
+    String[] names = beans.getBeanNamesForType(Client.class, true, false);
     if (!usesOurClient()
-        && Stream.of(beans.getBeanNamesForType(Client.class, true, false))
-            .allMatch(beans::containsSingleton)) {
+        && names.length > 0
+        && Stream.of(names).allMatch(beans::containsSingleton)) {
       beans.getBeanProvider(Client.class).ifUnique(this::check);
     }
   }
@@ -50,20 +63,31 @@ public final class OwnClientCheck implements SmartInitializingSingleton {
     ClientConfig config = client.config();
     if (!usesOurClient() && config != null) { // A mock has none.
       checkEndpoints(config.endpoints());
-      checkPrefix(config.keyPrefix());
+      checkPrefix(PrefixedClient.prefixOf(client));
     }
   }
 
+  /** The application's bean method can have the same name as the starter's. */
   private boolean usesOurClient() {
-    return context.containsBeanDefinition("cornerstoneClient");
+    if (!context.containsBeanDefinition(OUR_CLIENT)) {
+      return false;
+    }
+    MethodMetadata method =
+        context.getBeanFactory().getBeanDefinition(OUR_CLIENT)
+                instanceof AnnotatedBeanDefinition bean
+            ? bean.getFactoryMethodMetadata()
+            : null;
+    return method == null || method.getDeclaringClassName().equals(starter.getName());
   }
 
   private void checkEndpoints(List<String> used) {
     boolean isEmbedded = properties.embedded().enabled();
     if (!isEmbedded
-        && !Binder.get(context.getEnvironment())
-            .bind("cornerstone.endpoints", String[].class)
-            .isBound()) {
+        && Binder.get(context.getEnvironment())
+                .bind("cornerstone.endpoints", String[].class)
+                .orElse(new String[0])
+                .length
+            == 0) {
       return;
     }
     List<String> meant = context.getBean(CornerstoneConnectionDetails.class).getEndpoints();
@@ -86,8 +110,8 @@ public final class OwnClientCheck implements SmartInitializingSingleton {
           REPLACES
               + "but its key prefix is \"%s\", and cornerstone.key-prefix is \"%s\"."
                   .formatted(used, meant),
-          "Configure it with withKeyPrefix(\"%s\"), or remove cornerstone.key-prefix to keep the keys that it has used so far.%s"
-              .formatted(meant, SECOND_CLIENT));
+          "Pass the value of cornerstone.key-prefix to its withKeyPrefix, or remove that setting to keep the keys that it has used so far. In a test, @AutoConfigureTestCluster sets it."
+              + SECOND_CLIENT);
     }
   }
 
@@ -96,6 +120,7 @@ public final class OwnClientCheck implements SmartInitializingSingleton {
         .flatMap(text -> Endpoints.split(text).stream())
         .map(Endpoints::withoutLogin)
         .map(each -> each.replaceAll("^[\\w+]+:/+|/$", "").toLowerCase(Locale.ROOT))
+        .map(each -> each.replaceFirst("^(127\\.0\\.0\\.1|\\[::1]):", "localhost:"))
         .toList();
   }
 }

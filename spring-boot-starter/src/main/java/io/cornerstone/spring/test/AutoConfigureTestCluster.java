@@ -28,8 +28,9 @@ import java.lang.annotation.Target;
  *
  * <p>The annotation replaces the connection settings, the key prefix and the embedded member. If
  * your application makes its own {@code Client}, take the endpoints from the bean {@code
- * CornerstoneConnectionDetails}. At the JVM's exit, the cluster waits up to 20 seconds for the
- * contexts to close.
+ * CornerstoneConnectionDetails}, and the prefix from the property {@code cornerstone.key-prefix}.
+ * Otherwise the start fails. At the JVM's exit, the cluster waits up to 20 seconds for the contexts
+ * to close.
  *
  * <p>A slice also gets the adapter for ShedLock, and Boot's JSON mapper and class proxies. Add
  * other adapters with {@code @ImportAutoConfiguration}.

@@ -16,12 +16,13 @@ import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.watch.Watch;
+import io.cornerstone.internal.environment.PrefixedClient;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** A client with a recorded key space. */
-record RecordedClient(Client client, Keyspace recorded) implements Client {
+record RecordedClient(Client client, Keyspace recorded) implements Client, PrefixedClient {
   boolean isOf(ClientHistory history) {
     return recorded instanceof RecordedKeyspace keys && keys.history() == history;
   }
@@ -94,6 +95,11 @@ record RecordedClient(Client client, Keyspace recorded) implements Client {
   @Override
   public ClientConfig config() {
     return client.config();
+  }
+
+  @Override
+  public String prefixInStore() {
+    return PrefixedClient.prefixOf(client);
   }
 
   @Override
