@@ -41,7 +41,8 @@ public fun CoordinatedAccess.withHoldTimeout(timeout: kotlin.time.Duration): Coo
  * can be cancelled.
  *
  * The work is cancelled before the hold becomes unsafe, and when the coordinator closes. The lock is
- * released when the work and its child coroutines have ended, in whichever way.
+ * released when the work and its child coroutines have ended, in whichever way. If the work returns
+ * a `CompletionStage`, the call also waits for that under the lock, and only a loss cancels it.
  *
  * A lock is reentrant for the work and its children. Children that enter it again do so one at a
  * time. The blocking calls belong to a thread, so they do not share this hold: a wait of one kind

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.Timeout
 import java.io.IOException
 import java.time.Duration
+import java.util.concurrent.CompletableFuture
 import java.util.concurrent.CountDownLatch
 import java.util.concurrent.LinkedBlockingQueue
 import java.util.concurrent.TimeUnit
@@ -166,6 +167,42 @@ class LocksIT {
     }
     assertThat(wasFree).isFalse()
     assertThat(isFree("a")).isTrue()
+  }
+
+  @Test
+  fun aReturnedStageKeepsTheLockAlsoIfTheCallerIsCancelled(): Unit = runBlocking {
+    val stage = CompletableFuture<String>()
+    val begun = CompletableDeferred<Unit>()
+    val caller =
+      launch {
+        anna.lock("a").withLockSuspending<Any>(WAIT) {
+          begun.complete(Unit)
+          stage
+        }
+      }
+    begun.await()
+    failure<TimeoutException> { bert.lock("a").withLockSuspending(SHORT) {} }
+    caller.cancel()
+    failure<TimeoutException> { bert.lock("a").withLockSuspending(SHORT) {} }
+
+    assertThat(stage.complete("done")).isTrue()
+
+    caller.join()
+    assertThat(isFree("a")).isTrue()
+    val failed = CompletableFuture.failedFuture<String>(IOException())
+    assertThat(anna.lock("a").withLockSuspending(WAIT) { failed }).isSameAs(failed)
+  }
+
+  @Test
+  fun aLossCancelsAReturnedStage(): Unit = runBlocking {
+    val stage = CompletableFuture<String>()
+    failure<HoldLostException> {
+      anna.lock("a").withLockSuspending<Any>(WAIT) {
+        client.leases().revoke(anna.sessions().current().orElseThrow().leaseId())
+        stage
+      }
+    }
+    assertThat(stage).isCancelled()
   }
 
   @Test

@@ -15,6 +15,7 @@ import kotlinx.coroutines.job
 import kotlinx.coroutines.runInterruptible
 import kotlinx.coroutines.withContext
 import java.time.Duration
+import java.util.concurrent.CompletionStage
 import java.util.concurrent.TimeoutException
 import kotlin.coroutines.AbstractCoroutineContextElement
 import kotlin.coroutines.ContinuationInterceptor
@@ -41,13 +42,15 @@ internal suspend fun <T> underLock(
     return withContext(Dispatchers.IO) { underLock(lock, timeout, work) }
   }
   val entry = enter(AsyncAccess.of(lock), timeout) ?: return null
+  var stage: CompletionStage<*>? = null // A cancelled withContext drops the result of the work.
   val outcome =
     runCatching {
       awaitingProxiedCalls(Entered(entry) + working(entry.context())) {
         val job = coroutineContext.job
-        work(entry.begin { job.cancel() })
+        work(entry.begin { job.cancel() }).also { stage = it as? CompletionStage<*> }
       }
     }
+  stage?.let { awaitEnd(entry, it) }
   leave(entry, outcome.exceptionOrNull())?.let { throw it }
   return outcome
 }
@@ -71,6 +74,13 @@ private suspend fun enter(access: AsyncAccess, timeout: Duration?): AsyncEntry? 
     currentCoroutineContext().ensureActive()
     throw IllegalStateException("the client has ended the wait for the lock", e)
   }
+}
+
+/** Cancelling a future rarely stops its work, so only the end of the hold cancels the stage. */
+private suspend fun awaitEnd(entry: AsyncEntry, stage: CompletionStage<*>) {
+  val work = stage.toCompletableFuture()
+  entry.whenUnsafe { work.cancel(true) }
+  withContext(NonCancellable) { work.handle { _, _ -> }.await() }
 }
 
 /** Starts the release in any case, and returns what the caller must see instead of the outcome. */
