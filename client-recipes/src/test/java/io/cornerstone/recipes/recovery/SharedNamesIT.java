@@ -90,8 +90,6 @@ class SharedNamesIT {
     anna.service("billing", Codec.UTF8).register("a:1");
     anna.service("billing/v2", Codec.UTF8).register("a:2");
     client.kv().put("billing/shard-9", "a:3").join();
-    client.kv().put("billing/step/tally", "").join(); // Two short-lived keys of a double barrier.
-    client.kv().put("billing/step/left-7b-0", "").join();
     CoordinatedQueue<String> queue =
         anna.queue("billing", Codec.UTF8, QueueOptions.DEFAULT.withCapacity(9));
     queue.put("card 4111", ItemOptions.DEFAULT.withDeduplicationKey("anna"));

@@ -260,6 +260,68 @@ class BarrierAgreementSimulationTest {
         });
   }
 
+  @Test
+  void aTombstoneDoesNotLastAsLongAsItsSession() {
+    Pair.run(
+        pair -> {
+          RareDelays.switchOff(pair.world);
+          pair.bert.close();
+          Session session = pair.world.await(Session.open(pair.anna.client(), Duration.ofHours(1)));
+          DoubleBarrier alone = new DoubleBarrier(session, "step", 1);
+          pair.annasTap.loseNextAnswer("commit", NO_ANSWER);
+          pair.world.await(alone.enter());
+          pair.world.await(alone.leave());
+          assertThat(pair.keys("step")).isOne();
+
+          pair.world.advance(Duration.ofMinutes(125));
+
+          assertThat(session.isAlive()).isTrue();
+          assertThat(pair.keys("step")).isZero();
+        });
+  }
+
+  @Test
+  void aRoundSurvivesTheMemberThatHasWrittenTheTallyLast() {
+    Pair.run(
+        pair -> {
+          RareDelays.switchOff(pair.world);
+          Session dying = pair.world.await(Session.open(pair.anna.client()));
+          var bert = enter(pair.bert, WAIT);
+          awaitKeys(pair, 1);
+          var annasMark = holdMark(pair);
+          var anna = enter(pair.anna, WAIT);
+          pair.world.advance(SECOND);
+          var lostMark = holdMark(pair);
+          var unused = new DoubleBarrier(dying, "step", 2).enter();
+          pair.world.advance(SECOND);
+          assertThat(pair.keys("step/")).isEqualTo(4);
+          pair.world.await(pair.admin.leases().revoke(dying.leaseId()));
+          assertThat(pair.keys("step/")).isEqualTo(2);
+
+          List.of(lostMark, annasMark).forEach(mark -> mark.complete(null));
+
+          List.of(anna, bert).forEach(pair.world::await);
+        });
+  }
+
+  private static CompletableFuture<?> holdMark(Pair pair) {
+    pair.annasTap.beforeNext("commit", () -> {}); // The entry.
+    pair.annasTap.beforeNext("commit", () -> {}); // The count.
+    return pair.annasTap.holdNext("commit");
+  }
+
+  @Test
+  void aRoundKeepsDataUnderItsName() {
+    Pair.run(
+        pair -> {
+          pair.anna.counter("votes/tally").increment();
+
+          pair.anna.doubleBarrier("votes", 1).run(WAIT, () -> {});
+
+          assertThat(pair.anna.counter("votes/tally").get()).isOne();
+        });
+  }
+
   /** The requests are the entry, the count, the mark and the deletion. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3})

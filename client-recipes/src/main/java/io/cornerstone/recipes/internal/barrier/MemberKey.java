@@ -4,6 +4,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
@@ -23,7 +24,9 @@ import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.Subject;
 import io.cornerstone.recipes.internal.plumbing.Retry;
+import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.session.Session;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -65,6 +68,9 @@ final class MemberKey {
     UNCONFIRMED
   }
 
+  /** As long as the other recipes allow for a delayed request. */
+  private static final Duration TOMBSTONE_LIFETIME = Duration.ofHours(2);
+
   private final Session session;
   private final Client client;
   private final Bytes prefix;
@@ -85,8 +91,8 @@ final class MemberKey {
     this.mark = prefix.concat(Bytes.of(KeyParts.COMPLETE));
     this.tally = prefix.concat(Bytes.of(KeyParts.TALLY));
     this.place = new ContenderKey(session, prefix, new Subject(RecipeKind.DOUBLE_BARRIER, name));
-    this.tombstone =
-        prefix.concat(Bytes.of(KeyParts.LEFT)).concat(place.key().substring(prefix.size()));
+    String suffix = place.key().substring(prefix.size()).utf8();
+    this.tombstone = prefix.concat(Bytes.of(KeyParts.tombstone(suffix)));
   }
 
   Bytes prefix() {
@@ -174,6 +180,9 @@ final class MemberKey {
    * @param markedAt 0 if this member has not entered
    */
   CompletableFuture<Departure> leave(long markedAt) {
+    if (isCreationInDoubt) {
+      deleteTombstoneLater();
+    }
     if (createdAt == 0 || isSessionOver()) {
       return deleteAlone();
     }
@@ -219,6 +228,16 @@ final class MemberKey {
               }
             })
         .thenApply(existed -> Departure.UNCONFIRMED);
+  }
+
+  /** Otherwise, a session that lives for months would collect tombstones. */
+  private void deleteTombstoneLater() {
+    CompletableFuture<Void> due = new ParkingFuture<>();
+    Registration sessionEnd = session.onEnded(last -> due.cancel(false));
+    Timeouts.complete(client, due, null, TOMBSTONE_LIFETIME);
+    var unused =
+        due.whenComplete((done, cancelled) -> sessionEnd.close())
+            .thenCompose(done -> send(client.txn().then(Op.delete(tombstone))));
   }
 
   /** Frees the name of a key that was never created. */

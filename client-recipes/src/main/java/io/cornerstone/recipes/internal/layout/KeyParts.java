@@ -19,15 +19,24 @@ public final class KeyParts {
   /** The value of a semaphore's contender, before the number, a space and the name. */
   public static final Bytes PERMITS = Bytes.of("permits=");
 
-  // Under the name of a double barrier. The last one precedes the suffix of a member.
+  /** Under the name of a double barrier. */
   public static final String COMPLETE = "complete";
-  public static final String TALLY = "tally";
-  public static final String LEFT = "left-";
+
+  /**
+   * Under the name of a double barrier. The "!" keeps it apart from the user's keys, and the view
+   * of a service skips it because it ends in {@link #COMPLETE}.
+   */
+  public static final String TALLY = "!tally/" + COMPLETE;
 
   /** Under the name of a periodic job. */
   public static final String DUE = "due";
 
   private KeyParts() {}
+
+  /** The tombstone of a member, under the name of a double barrier; formed like {@link #TALLY}. */
+  public static String tombstone(String suffix) {
+    return "!left/" + suffix + "/" + COMPLETE;
+  }
 
   /** The number in a value that starts with {@link #PERMITS}, as a text. */
   public static String permits(Bytes value) {

@@ -36,7 +36,6 @@ public final class ServiceKeys {
               "|" + KeyParts.DOWNGRADED.utf8()),
           new Shape("[^/]+(" + KeyParts.RELEASE + "|" + KeyParts.FORCE + ")[-0-9a-f]+", ".*"),
           new Shape(KeyParts.DUE + "|" + KeyParts.COMPLETE, ""),
-          new Shape(KeyParts.TALLY + "|" + KeyParts.LEFT + SUFFIX, ""),
           new Shape("shard-[0-9]{1,3}", NUMBER.pattern()));
 
   private final Bytes prefix;

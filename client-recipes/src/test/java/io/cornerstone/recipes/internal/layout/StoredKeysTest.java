@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The keys of the first version are read, and written, as the fixture has them. */
@@ -28,7 +29,7 @@ class StoredKeysTest {
           new String(file.readAllBytes(), UTF_8)
               .lines()
               .filter(line -> !line.startsWith("#"))
-              .map(line -> line.split(" \\| ", -1))
+              .map(line -> line.split(" \\| ?", -1))
               .map(cells -> kv(cells[0], cells[1], Long.parseLong(cells[2]), cells[3]))
               .toList();
     }
@@ -103,6 +104,18 @@ class StoredKeysTest {
     Bytes value = valueOf(OnceRecord.key("migrations/7"));
     assertThat(OnceRecord.decode(value)).contains(new OnceRecord("anna", THEN));
     assertThat(new OnceRecord("anna", THEN).encode()).isEqualTo(value);
+  }
+
+  @Test
+  void theTallyAndATombstoneAreNeitherMembersNorInstances() {
+    Bytes barrier = Bytes.of("steps/7/");
+    ServiceKeys service = new ServiceKeys(Bytes.of("steps/"));
+    assertThat(stored)
+        .filteredOn(kv -> kv.key().startsWith(barrier))
+        .noneMatch(kv -> ContenderNames.range(barrier).contains(kv.key()))
+        .allMatch(kv -> service.isOfAnotherRecipe(kv, Optional.empty()))
+        .map(kv -> kv.key().substring(barrier.size()).utf8())
+        .containsExactly(KeyParts.tombstone("2a-1"), KeyParts.TALLY);
   }
 
   @Test
