@@ -21,8 +21,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CoordinatedDoubleBarrierSimulationTest {
   private static final Duration LONG = Duration.ofMinutes(5);
 
-  private final CompletableFuture<Void> bertsEnd = new CompletableFuture<>();
-  private final IOException failure = new IOException("the database is down");
+  private CompletableFuture<Void> bertsEnd = new CompletableFuture<>();
+  private IOException failure = new IOException();
+
+  /** Each seed gets fields of its own. */
+  private void simulate(Pair.Script script) {
+    Pair.run(
+        pair -> {
+          bertsEnd = new CompletableFuture<>();
+          failure = new IOException("the database is down");
+          script.run(pair);
+        });
+  }
 
   private static CompletableFuture<Void> run(
       Coordinator member, Duration timeout, CoordinatedDoubleBarrier.Work<Exception> work) {
@@ -43,7 +53,7 @@ class CoordinatedDoubleBarrierSimulationTest {
 
   @Test
   void aMemberWhoseWorkThrowsWaitsForTheOthers() {
-    Pair.run(
+    simulate(
         pair -> {
           var bert = bertWorks(pair);
           var anna = run(pair.anna, LONG, this::fail);
@@ -59,7 +69,7 @@ class CoordinatedDoubleBarrierSimulationTest {
 
   @Test
   void aTimeoutDoesNotHideTheExceptionOfTheWork() {
-    Pair.run(
+    simulate(
         pair -> {
           var unused = bertWorks(pair);
           assertThat(failureOf(pair, run(pair.anna, WAIT, this::fail))).isSameAs(failure);
@@ -71,7 +81,7 @@ class CoordinatedDoubleBarrierSimulationTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void anInterruptedMemberLeavesWithoutWaiting(boolean keepsFlag) {
-    Pair.run(
+    simulate(
         pair -> {
           var bert = bertWorks(pair);
           Exception thrown = keepsFlag ? failure : new InterruptedException();
@@ -100,7 +110,7 @@ class CoordinatedDoubleBarrierSimulationTest {
 
   @Test
   void leaveThrowsOnlyOnANewObjectWhileAnotherIsInside() {
-    Pair.run(
+    simulate(
         pair -> {
           CoordinatedDoubleBarrier late = pair.anna.doubleBarrier("step", 2);
           assertThatThrownBy(() -> late.enter(SECOND)).isInstanceOf(TimeoutException.class);
@@ -124,7 +134,7 @@ class CoordinatedDoubleBarrierSimulationTest {
 
   @Test
   void bothMembersAreToldOfAnOutageLongerThanTheTtl() {
-    Pair.run(
+    simulate(
         pair -> {
           var bert = bertWorks(pair);
           var anna = run(pair.anna, LONG, () -> {});
@@ -141,7 +151,7 @@ class CoordinatedDoubleBarrierSimulationTest {
 
   @Test
   void onlyTheMemberWhoseLeaseWasRevokedIsToldEvenBeforeItsNextRenewal() {
-    Pair.run(
+    simulate(
         pair -> {
           var bert = bertWorks(pair);
           var anna = run(pair.anna, LONG, () -> {});
