@@ -80,7 +80,12 @@ public final class HttpConnection extends ChannelDuplexHandler {
 
   @Override
   public void handlerAdded(ChannelHandlerContext context) {
-    input = new HttpInput(load.clients(), this::keptBytes, reason -> refuseInput(context, reason));
+    input =
+        new HttpInput(
+            load.clients(),
+            this::keptBytes,
+            reason -> refuseInput(context, reason),
+            this::cancelCall);
     String codec = context.pipeline().context(HttpServerCodec.class).name();
     context.pipeline().addBefore(codec, null, input);
     isCounted = load.enter();
@@ -389,6 +394,13 @@ public final class HttpConnection extends ChannelDuplexHandler {
       exchange.inputEnded();
     } else if (waiting.isEmpty()) {
       closeAfterwards(context);
+    }
+  }
+
+  /** The client may be gone, and must not acquire a lock that nothing releases. */
+  private void cancelCall() {
+    if (exchange != null && isBodyComplete) {
+      exchange.inputEnded();
     }
   }
 

@@ -42,6 +42,7 @@ final class HttpInput extends ChannelDuplexHandler {
   private final ClientMemory clients;
   private final LongSupplier keptBytes;
   private final Consumer<String> onRefusal;
+  private final Runnable onEarlyEnd;
   private final Queue<ByteBuf> unread = new ArrayDeque<>();
   private long unreadCapacity;
   private long parsingBytes; // Fed since the codec's last message.
@@ -59,11 +60,17 @@ final class HttpInput extends ChannelDuplexHandler {
   /**
    * @param keptBytes gives the {@link #bytesOf size} of the messages that the connection keeps
    * @param onRefusal gets the reason if the input does not fit, and must end the connection
+   * @param onEarlyEnd runs if the client closes its sending side while bytes are unread
    */
-  HttpInput(ClientMemory clients, LongSupplier keptBytes, Consumer<String> onRefusal) {
+  HttpInput(
+      ClientMemory clients,
+      LongSupplier keptBytes,
+      Consumer<String> onRefusal,
+      Runnable onEarlyEnd) {
     this.clients = clients;
     this.keptBytes = keptBytes;
     this.onRefusal = onRefusal;
+    this.onEarlyEnd = onEarlyEnd;
   }
 
   /** Returns the heap of a message of the codec, without its body. */
@@ -118,6 +125,9 @@ final class HttpInput extends ChannelDuplexHandler {
     if (event instanceof ChannelInputShutdownEvent) {
       isEndPending = true;
       feed(context);
+      if (isEndPending) {
+        onEarlyEnd.run();
+      }
     } else {
       context.fireUserEventTriggered(event);
     }

@@ -177,6 +177,16 @@ class HttpInputPropertyTest {
     clients.release(Use.CONNECTION, others);
   }
 
+  @Test
+  void aRequestBeforeUnreadOnesEndsWithItsClient() {
+    send(SMALL.repeat(100));
+    assertThat(isCancelled).isFalse();
+
+    channel.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+
+    assertThat(isCancelled).isTrue();
+  }
+
   private void send(String text) {
     channel.writeInbound(Unpooled.wrappedBuffer(text.getBytes(US_ASCII)));
   }
