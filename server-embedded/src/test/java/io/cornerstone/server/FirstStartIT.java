@@ -109,6 +109,66 @@ class FirstStartIT {
   }
 
   @Test
+  void aWipedMemberThatStartsFirstIsRefusedLate() throws IOException {
+    confirmWithoutM2AndStop();
+    empty(1);
+    cluster.launch(1);
+    cluster.kill(1); // The second start finds a directory, and must ask all the same.
+    final EmbeddedServer wiped = cluster.launch(joining(1));
+    final long id = wiped.memberId();
+    final String url = wiped.peerUrls().get(0).toString();
+
+    cluster.launch(2);
+
+    assertStops(wiped, "has already been bootstrapped", "ctl member remove", "delete the file");
+    try (Stream<Path> files = Files.list(root.resolve("m1/member"))) {
+      assertThat(files.map(file -> file.getFileName().toString()))
+          .containsExactlyInAnyOrder("lock", "refused");
+    }
+    cluster.kill(1);
+    start(0);
+    assertThat(cluster.client(0).get("order")).contains("paid");
+    call(client -> client.cluster().memberRemove(id));
+    call(client -> client.cluster().memberAdd(List.of(url)));
+    cluster.launch(joining(1));
+    cluster.awaitReady(1);
+    assertThat(cluster.client(1).get("order")).contains("paid");
+  }
+
+  @Test
+  void aMemberThatIsRestoredAgainAndStartsFirstIsRefusedLate() throws IOException {
+    final Path file = backup("open");
+    IntStream.range(0, 3).forEach(number -> restore(file, INCREASE, number));
+    confirmWithoutM2AndStop();
+    empty(1);
+    restore(file, INCREASE, 1);
+    final EmbeddedServer restored = cluster.launch(1);
+
+    cluster.launch(2);
+
+    assertStops(restored, "cannot enter a running cluster");
+    assertThat(root.resolve("m1/member/wal")).isNotEmptyDirectory();
+    start(0);
+    assertThat(cluster.client(0).get("order")).contains("paid");
+  }
+
+  /** All members serve. Then only m0 and m1 get a write, and all stop. */
+  private void confirmWithoutM2AndStop() {
+    start(0, 1, 2);
+    cluster.client(2).put("order", "open"); // After all publications, which m2 must know.
+    cluster.close(2);
+    cluster.awaitLeader();
+    cluster.client(0).put("order", "paid");
+    cluster.kill(0);
+    cluster.kill(1);
+  }
+
+  private static void assertStops(EmbeddedServer member, String... parts) {
+    Waits.until("the refusal", member.stopped()::isDone);
+    assertThatThrownBy(member.stopped()::join).hasMessageContainingAll(parts);
+  }
+
+  @Test
   @Tag("long")
   void aSilentPeerNeitherHidesAnAnswerNorPreventsAStart() throws IOException {
     final int port = cluster.config(0).listeners().peerUrls().get(0).getPort();
@@ -161,9 +221,9 @@ class FirstStartIT {
 
     cluster.kill(0);
     cluster.kill(1);
-    launchAndCaptureLog(2); // No peer can tell it now.
+    final EmbeddedServer restored = cluster.launch(2); // No peer can tell it yet.
     start(0, 1);
-    awaitRefusalBy(0, "the called member was not restored");
+    assertStops(restored, "cannot enter a running cluster");
     assertThat(cluster.client(0).get("order")).contains("paid");
   }
 

@@ -5,6 +5,7 @@ import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.MemberPromoteResponse;
 import io.cornerstone.server.auth.Identity;
+import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.PeerHandler;
 import io.cornerstone.server.peer.PeerHash;
 import io.cornerstone.server.peer.PeerNetwork;
@@ -130,6 +131,11 @@ final class FaultyPeers implements PeerNetwork {
   public CompletableFuture<MemberPromoteResponse> promote(
       long leader, long memberId, Identity caller, Duration timeout) {
     return call(leader, timeout, () -> network.promote(leader, memberId, caller, timeout));
+  }
+
+  @Override
+  public CompletableFuture<ClusterIntroduction> introduce(long member, Duration timeout) {
+    return call(member, timeout, () -> network.introduce(member, timeout));
   }
 
   @Override

@@ -52,25 +52,27 @@ record FirstStart(
   }
 
   @Override
+  public boolean needsConfirmation() {
+    return isStatic();
+  }
+
+  /** Another owner of the peer port is an instance, which manages the members by itself. */
+  private boolean isStatic() {
+    return seams.peerPort().isEmpty();
+  }
+
+  @Override
   public void mark(Engine engine) {
     RestoreMark.writeNone(engine);
   }
 
   @Override
   public void checkRestored(InitialCluster restored) throws IOException {
-    if (seams.peerPort().isPresent()) {
-      return; // The owner of the port is an instance, which manages the members by itself.
+    if (!isStatic()) {
+      return;
     }
     checkList(restored);
-    try {
-      ServedCheck.checkFounder(restored, askPeers(restored));
-    } catch (IOException e) {
-      throw new IOException(
-          "a restored member cannot enter a running cluster. To restore the cluster, stop and"
-              + " restore all its members. Otherwise, "
-              + e.getMessage(),
-          e);
-    }
+    ServedCheck.checkRestored(restored, askPeers(restored));
   }
 
   /** A restore without the list makes each member a cluster of its own, all with the same id. */

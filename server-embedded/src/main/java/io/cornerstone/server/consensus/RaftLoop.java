@@ -85,6 +85,7 @@ public final class RaftLoop {
   private final DiskSender diskSender;
   private final LogCutter cutter;
   private final FirstElection firstElection;
+  private final FirstTerm firstTerm;
   private final FailOver failOver;
   private final Connections connections;
   private final SnapshotInstaller installer;
@@ -144,6 +145,7 @@ public final class RaftLoop {
             opened.restored().snapshot().last().index(),
             synced -> inbox.task(() -> cut(synced)));
     this.firstElection = new FirstElection(core, peers::isConnected, options);
+    this.firstTerm = new FirstTerm(hardState.term());
     this.failOver = new FailOver(core, peers::isConnected, proposals, options);
     this.connections = new Connections(peers, core.status().memberId());
     this.installer = new SnapshotInstaller(options.memberName(), core, apply, writer);
@@ -217,6 +219,11 @@ public final class RaftLoop {
   /** Any thread. */
   public StallWatch stalls() {
     return stalls;
+  }
+
+  /** Any thread. */
+  public FirstTerm firstTerm() {
+    return firstTerm;
   }
 
   /** Any thread. */
@@ -350,8 +357,10 @@ public final class RaftLoop {
   private void tick() {
     final long now = clock.monotonicNanos();
     noticeLateness(now);
-    core.tick();
-    firstElection.tick();
+    if (!firstTerm.isHeld()) {
+      core.tick();
+      firstElection.tick();
+    }
     stalls.tick(now);
     final long applied = apply.replica().appliedIndex();
     failOver.tick(applied, before -> requests.commands().expire(before, this::lateness));
@@ -384,7 +393,9 @@ public final class RaftLoop {
     do {
       leaderHasChanged = false;
       relay.offerTo(core);
-      proposals.offerTo(core);
+      if (firstTerm.mayPropose()) {
+        proposals.offerTo(core);
+      }
       beginReads();
       while (core.hasReady()) {
         noticeLeader();
@@ -425,6 +436,7 @@ public final class RaftLoop {
   }
 
   private void tellPersisted(Ready ready) {
+    firstTerm.persisted(ready.hardState());
     final List<Entry> entries = ready.entries();
     if (!entries.isEmpty()) {
       core.persisted(entries.get(entries.size() - 1).position());

@@ -50,6 +50,13 @@ public final class DataDirectory implements AutoCloseable {
           && restored.tail().isEmpty()
           && restored.hardState().term() <= RESTORED.term();
     }
+
+    /** Whether the member was created without content, and has taken part in no term since. */
+    public boolean isUnusedEmpty() {
+      return restored.snapshot().last().equals(LogPosition.ZERO)
+          && restored.tail().isEmpty()
+          && restored.hardState().term() == 0;
+    }
   }
 
   private DataDirectory(
@@ -128,6 +135,31 @@ public final class DataDirectory implements AutoCloseable {
   /** Whether no member was created here, or its creation was interrupted. */
   public boolean isFresh() throws IOException {
     return !Wal.exists(disk, walPath);
+  }
+
+  /**
+   * Deletes the member if its id is in the {@link RefusalRecord} and it has never taken part, so
+   * that a late refusal leaves what an early one leaves. The files must be closed.
+   */
+  public void discardIfRefused() throws IOException {
+    if (!refusals().exists() || Wal.owner(disk, walPath).filter(refusals()::contains).isEmpty()) {
+      return;
+    }
+    final Opened opened = open();
+    opened.stateMachine().engine().abort();
+    opened.wal().close();
+    if (opened.isUnusedEmpty()) {
+      for (String name : RestoredDirectory.logFiles(disk, walPath)) {
+        disk.delete(walPath.resolve(name));
+      }
+      disk.syncDirectory(walPath); // First, since a log without a store counts as damage.
+      deleteUnusedStore(LogPosition.ZERO);
+      for (Path folder : List.of(usualWalPath, snapPath, dataDir.resolve("member/store"))) {
+        if (disk.list(folder).isEmpty()) {
+          disk.delete(folder);
+        }
+      }
+    }
   }
 
   public void create(InitialCluster initial) throws IOException {

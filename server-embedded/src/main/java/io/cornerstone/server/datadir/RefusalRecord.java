@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 /**
  * The file {@code member/refused}, with the ids that peers have refused to this directory. It keeps
  * the refusal in force when no peer answers. Otherwise, members that have lost their disks could
- * form an empty cluster while the survivor is stopped. It only matters while the directory has no
- * member. The caller must hold the lock of the directory.
+ * form an empty cluster while the survivor is stopped. It only matters until a member of the
+ * directory has taken part in a term. The caller must hold the lock of the directory.
  */
 public final class RefusalRecord {
   private static final String HEADER = "cornerstone-refused 1";
@@ -77,6 +77,19 @@ public final class RefusalRecord {
                     + " --force-new-cluster. %s")
                 .formatted(refused.memberId(), wayOut()));
       }
+    }
+  }
+
+  boolean exists() throws IOException {
+    return disk.exists(file);
+  }
+
+  /** An unreadable record counts as empty here, since it must not stop a member that has data. */
+  boolean contains(Wal.Metadata id) {
+    try {
+      return read().contains(id);
+    } catch (IOException e) {
+      return false;
     }
   }
 

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.MemberPromoteResponse;
 import io.cornerstone.server.auth.Identity;
+import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.PeerHandler;
 import io.cornerstone.server.peer.PeerHash;
 import io.cornerstone.server.peer.PeerIdentity;
@@ -108,6 +109,11 @@ final class Readdressed implements PeerNetwork {
   public CompletableFuture<MemberPromoteResponse> promote(
       long leader, long memberId, Identity caller, Duration timeout) {
     return network.promote(leader, memberId, caller, timeout);
+  }
+
+  @Override
+  public CompletableFuture<ClusterIntroduction> introduce(long member, Duration timeout) {
+    return network.introduce(member, timeout);
   }
 
   @Override

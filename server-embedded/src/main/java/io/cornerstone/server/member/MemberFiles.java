@@ -23,6 +23,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The files of a running member: opened at its start, closed at its end. */
@@ -32,9 +33,13 @@ final class MemberFiles {
   private final DataDirectory directory;
   private final Wal wal;
   private final long self;
+  private final Optional<InitialCluster> unconfirmed;
   private DataDirectory.@Nullable Opened opened;
+  private volatile boolean isRefused;
 
-  private MemberFiles(DataDirectory directory, DataDirectory.Opened opened) {
+  private MemberFiles(
+      DataDirectory directory, DataDirectory.Opened opened, MemberStart.Origin origin) {
+    this.unconfirmed = origin.needsConfirmation() ? unusedFounder(opened) : Optional.empty();
     this.directory = directory;
     this.opened = opened;
     this.wal = opened.wal();
@@ -46,11 +51,13 @@ final class MemberFiles {
     final DataDirectory directory = lock(seams.disk(), start);
     try {
       directory.versionMark().check(seams.program(), start.dataDir());
+      directory.discardIfRefused(); // A crash may have interrupted a late refusal.
       if (directory.isFresh()) {
         RestoredDirectory.checkNotBegun(seams.disk(), start.dataDir());
         create(directory, start.origin());
       }
-      return new MemberFiles(directory, openChecked(directory, start, seams.clock()));
+      final DataDirectory.Opened opened = openChecked(directory, start, seams.clock());
+      return new MemberFiles(directory, opened, start.origin());
     } catch (IOException | RuntimeException e) {
       directory.close();
       throw e;
@@ -124,6 +131,33 @@ final class MemberFiles {
     }
   }
 
+  private static Optional<InitialCluster> unusedFounder(DataDirectory.Opened opened) {
+    final List<Member> members = opened.stateMachine().applier().members();
+    final boolean isOneOfSeveral =
+        members.size() > 1
+            && members.stream().anyMatch(one -> one.getID() == opened.identity().memberId());
+    return isOneOfSeveral && (opened.isUnusedEmpty() || opened.isUnusedRestore())
+        ? Optional.of(new InitialCluster(opened.identity(), members))
+        : Optional.empty();
+  }
+
+  /** The initial members, if this is one of them and needs a {@link FounderCheck}. */
+  Optional<InitialCluster> unconfirmed() {
+    return unconfirmed;
+  }
+
+  /**
+   * Records a refusal of the id that comes after the start. The member's files are then deleted
+   * when they are closed. Returns the failure to report.
+   */
+  IOException refuse(IOException refusal) {
+    if (refusal instanceof RefusedIdException ofId) {
+      isRefused = true;
+      return directory.refusals().add(ofId);
+    }
+    return refusal;
+  }
+
   /** The member and its peers according to the state at the start. */
   PeerIdentity peerIdentity(MemberOptions options, Program program) {
     final Applier applier = opened().stateMachine().applier();
@@ -162,7 +196,7 @@ final class MemberFiles {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {
-      directory.close();
+      unlock();
     }
   }
 
@@ -174,7 +208,17 @@ final class MemberFiles {
     } catch (IOException e) {
       log.warn("log not closed: member={}", Long.toHexString(self), e);
     } finally {
-      directory.close();
+      unlock();
+    }
+  }
+
+  private void unlock() {
+    try (directory) {
+      if (isRefused) {
+        directory.discardIfRefused();
+      }
+    } catch (IOException e) {
+      log.warn("files of a refused member not deleted: member={}", Long.toHexString(self), e);
     }
   }
 }

@@ -4,6 +4,7 @@ import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.consensus.RaftLoop;
 import io.cornerstone.server.consensus.RaftSeams;
 import io.cornerstone.server.datadir.DataDirectory;
+import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.SnapshotReceiver;
 import io.cornerstone.server.datadir.VersionMark;
 import io.cornerstone.server.env.Clock;
@@ -14,6 +15,7 @@ import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.membership.AttributePublisher;
 import io.cornerstone.server.membership.MembershipUpdater;
+import io.cornerstone.server.membership.ServedCheck;
 import io.cornerstone.server.peer.PeerHandler;
 import io.cornerstone.server.peer.PeerNetwork;
 import io.cornerstone.server.replica.ApplyLoop;
@@ -24,6 +26,7 @@ import io.cornerstone.server.request.OpenRequests;
 import io.cornerstone.server.version.KnownVersions;
 import io.cornerstone.server.watch.WatchHub;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -44,6 +47,8 @@ final class MemberParts {
   private final VersionUpdater versions;
   private final ApplyLoop apply;
   private final RaftLoop raft;
+  private final FounderGate gate;
+  private final Optional<FounderCheck> founderCheck;
   private final SnapshotReceiver snapshotReceiver;
   private final List<Runnable> clusterListeners = new CopyOnWriteArrayList<>();
 
@@ -125,6 +130,8 @@ final class MemberParts {
             apply,
             peers,
             requests);
+    this.gate = new FounderGate(raft);
+    this.founderCheck = files.unconfirmed().map(initial -> newCheck(initial, options, failStop));
     this.snapshotReceiver =
         new SnapshotReceiver(
             files.directory(),
@@ -134,6 +141,17 @@ final class MemberParts {
             raft::offer,
             meter.store(),
             clock);
+  }
+
+  private FounderCheck newCheck(InitialCluster initial, MemberOptions options, FailStop failStop) {
+    return new FounderCheck(
+        initial,
+        files.opened().isUnusedRestore() ? ServedCheck::checkRestored : ServedCheck::checkFounder,
+        peers,
+        threads.apply(),
+        options,
+        gate::open,
+        refusal -> failStop.fail(files.refuse(refusal)));
   }
 
   private ReplicaSeams replicaSeams(MemberSeams seams, StoreSync storeSync) {
@@ -175,9 +193,11 @@ final class MemberParts {
 
   void start(PeerHandler handler) {
     files.started();
+    founderCheck.ifPresent(check -> gate.close());
     apply.start();
     raft.start();
     peers.start(handler);
+    founderCheck.ifPresent(FounderCheck::start);
   }
 
   /** Stops the threads: nothing is read, written or sent afterwards. */
@@ -222,6 +242,14 @@ final class MemberParts {
 
   RaftLoop raft() {
     return raft;
+  }
+
+  FounderGate gate() {
+    return gate;
+  }
+
+  Optional<FounderCheck> founderCheck() {
+    return founderCheck;
   }
 
   ApplyLoop apply() {

@@ -41,6 +41,14 @@ public record MemberStart(
       return 0;
     }
 
+    /**
+     * Whether a founder with an empty log takes part in Raft only after a quorum has confirmed that
+     * it has not served. Static membership needs that, since a lost disk does not change the id.
+     */
+    default boolean needsConfirmation() {
+      return false;
+    }
+
     /** Writes the marks of a new store. */
     default void mark(Engine engine) {}
 

@@ -29,6 +29,8 @@ record PeerEvents(
     long clusterId,
     LoggedPublications publications,
     RaftLoop raft,
+    FounderGate gate,
+    Optional<FounderCheck> founderCheck,
     ApplyLoop apply,
     OpenRequests requests,
     SnapshotReceiver snapshots,
@@ -42,7 +44,7 @@ record PeerEvents(
     implements PeerHandler {
   @Override
   public void received(long from, List<Message> messages) {
-    raft.received(from, messages);
+    gate.received(from, messages);
   }
 
   @Override
@@ -57,7 +59,8 @@ record PeerEvents(
 
   @Override
   public void connected(long member) {
-    raft.connected(member);
+    gate.connected(member);
+    founderCheck.ifPresent(check -> check.connected(member));
   }
 
   @Override
@@ -67,6 +70,9 @@ record PeerEvents(
 
   @Override
   public IncomingSnapshot snapshot(long from, long term, SnapshotMeta meta) {
+    if (!gate.isOpen()) {
+      return new RefusedSnapshot("the member waits for a quorum of the initial members");
+    }
     versions.snapshotArrives();
     return snapshotLog.logging(snapshots.begin(from, term, meta), from, meta.last().index());
   }

@@ -166,6 +166,8 @@ public final class RunningMember implements MemberApi {
             identity.clusterId(),
             parts.loggedPublications(),
             parts.raft(),
+            parts.gate(),
+            parts.founderCheck(),
             parts.apply(),
             requests,
             parts.snapshotReceiver(),

@@ -4,6 +4,7 @@ import io.cornerstone.protocol.Member;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.RefusedIdException;
 import io.cornerstone.server.peer.ClusterIntroduction;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 
@@ -31,6 +32,23 @@ public final class ServedCheck {
     }
     if (hasServed(initial.id(), self.getID(), answers)) {
       throw served(initial.id(), self.getName(), self);
+    }
+  }
+
+  /**
+   * Like {@link #checkFounder}, for a restored member. Its refusal is not recorded, since the same
+   * directory may start once all members are restored.
+   */
+  public static void checkRestored(InitialCluster restored, List<ClusterIntroduction> answers)
+      throws IOException {
+    try {
+      checkFounder(restored, answers);
+    } catch (RefusedIdException e) {
+      throw new IOException(
+          "a restored member cannot enter a running cluster. To restore the cluster, stop and"
+              + " restore all its members. Otherwise, "
+              + e.getMessage(),
+          e);
     }
   }
 

@@ -9,6 +9,8 @@ import io.cornerstone.server.env.PeerMeter;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.peer.wire.HashAnswer;
 import io.cornerstone.server.peer.wire.HashCall;
+import io.cornerstone.server.peer.wire.IntroduceCall;
+import io.cornerstone.server.peer.wire.Introduction;
 import io.cornerstone.server.peer.wire.LeaseCall;
 import io.cornerstone.server.peer.wire.LeaseRenewed;
 import io.cornerstone.server.peer.wire.LeaseTtl;
@@ -27,6 +29,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -262,6 +265,23 @@ public final class GrpcPeerNetwork implements PeerNetwork {
             .build();
     return this.<PromoteAnswer, MemberPromoteResponse>call(
         leader, timeout, (stub, answers) -> stub.promote(request, answers), PromoteAnswers::decode);
+  }
+
+  @Override
+  public CompletableFuture<ClusterIntroduction> introduce(long member, Duration timeout) {
+    return this.<Introduction, Introduction>call(
+            member,
+            timeout,
+            detached(PeerGrpc.getIntroduceMethod(), IntroduceCall.getDefaultInstance()),
+            wire -> wire)
+        .thenApply(
+            wire -> {
+              try {
+                return ClusterIntroduction.decode(wire);
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
   }
 
   @Override

@@ -56,6 +56,9 @@ public interface PeerNetwork extends AutoCloseable {
    */
   CompletableFuture<PeerHash> hash(long member, long revision, Duration timeout);
 
+  /** Asks a member what it knows of its cluster. Fails if it does not answer in time. */
+  CompletableFuture<ClusterIntroduction> introduce(long member, Duration timeout);
+
   /**
    * Replaces the member list. Networks that locate members by id alone ignore it.
    *

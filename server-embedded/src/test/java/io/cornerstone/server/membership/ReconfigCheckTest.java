@@ -6,6 +6,7 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.Connections;
 import io.cornerstone.server.peer.PeerHandler;
 import io.cornerstone.server.peer.PeerHash;
@@ -135,6 +136,11 @@ class ReconfigCheckTest {
 
   /** A network of which only this matters: who is reached. */
   private final class Reached implements PeerNetwork {
+    @Override
+    public CompletableFuture<ClusterIntroduction> introduce(long member, Duration timeout) {
+      throw new UnsupportedOperationException();
+    }
+
     @Override
     public CompletableFuture<Integer> version(long member, int mark, Duration timeout) {
       throw new UnsupportedOperationException();

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A bare majority of a fixed list confirms writes. Then one of those members loses its disk, and
- * restarts while only the members that lack the writes are running.
+ * restarts before the members that have the writes.
  */
 class LostDiskSimulationTest {
   static List<Long> seeds() {
@@ -23,6 +23,67 @@ class LostDiskSimulationTest {
   @ParameterizedTest
   @MethodSource("seeds")
   void oneLostDiskLosesNoConfirmedWrite(long seed) {
+    loseDisk(
+        seed,
+        (story, wiped, lagging) -> {
+          final SimWorld world = story.world();
+          lagging.forEach(SimMember::start);
+          if (world.random().nextBoolean()) { // Otherwise the peer has not replayed its log yet.
+            world.run(world.random().nextLong(3 * SimWorld.SECOND));
+          }
+          wiped.startEmpty(List.of(story.await(world.network().introduce(lagging.get(0).id()))));
+        });
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void theEmptyMemberMayStartFirst(long seed) {
+    loseDisk(
+        seed,
+        (story, wiped, lagging) -> {
+          final SimWorld world = story.world();
+          final RandomGenerator random = world.random();
+          wiped.startEmpty(List.of());
+          for (int restarts = random.nextInt(3); restarts > 0; restarts--) {
+            world.run(random.nextLong(5 * SimWorld.SECOND));
+            wiped.crash(random.nextBoolean());
+            wiped.start();
+          }
+          wiped.mayFail();
+          world.network().setBad(random.nextBoolean());
+          for (SimMember member : lagging) {
+            world.run(random.nextLong(3 * SimWorld.SECOND));
+            member.start();
+          }
+        });
+  }
+
+  /** A founder that has published its URLs must not look like one that has lost its disk. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aLateFounderThatCrashesBeforeItsFirstSyncIsNotRefused(long seed) {
+    final Scenario story = Scenario.in(new SimWorld(seed, 3));
+    final SimWorld world = story.world();
+    final SimMember late = story.member(2);
+    story.member(0).start();
+    story.member(1).start();
+    story.insist("a write", () -> story.beginPut(story.member(0), "early", 0));
+
+    late.start();
+    story.life(late).scheduler().stall("disk", world.events().now() + 10 * SimWorld.SECOND);
+    world.run(world.random().nextLong(5 * SimWorld.SECOND));
+    late.crash(true);
+    late.start();
+
+    story.await(story.running(late).ready());
+  }
+
+  /** Starts the member without a disk and the members that lack the write. */
+  private interface Restart {
+    void run(Scenario story, SimMember wiped, List<SimMember> lagging);
+  }
+
+  private static void loseDisk(long seed, Restart restart) {
     final Scenario story = new Scenario(seed, seed % 3 == 0 ? 5 : 3);
     final SimWorld world = story.world();
     final RandomGenerator random = world.random();
@@ -39,12 +100,9 @@ class LostDiskSimulationTest {
     story.insist("the write", () -> story.beginPut(wiped, "confirmed", 0));
     current.forEach(member -> member.crash(random.nextBoolean()));
     wiped.wipe();
-    lagging.forEach(SimMember::start);
-    if (random.nextBoolean()) { // Otherwise the peer answers before it has replayed its log.
-      world.run(random.nextLong(3 * SimWorld.SECOND));
-    }
-    wiped.startEmpty(List.of(story.await(world.network().introduce(lagging.get(0).id()))));
+    restart.run(story, wiped, lagging);
     world.run(5 * SimWorld.SECOND);
+    world.network().mend();
     current.stream().skip(1).forEach(SimMember::start);
 
     story.insist("a later write", () -> story.beginPut(lagging.get(0), "later", 0));

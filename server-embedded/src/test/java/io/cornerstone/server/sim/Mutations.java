@@ -168,6 +168,14 @@ final class Mutations {
                       "throw served(initial.id(), self.getName(), self);",
                       ""))),
           new Mutation(
+              "lost disk: the member takes part before a quorum has answered",
+              List.of(ServerBug.LOST_DISK),
+              List.of(
+                  new Mutation.Edit(
+                      "member/MemberParts.java",
+                      "founderCheck.ifPresent(check -> gate.close());",
+                      ""))),
+          new Mutation(
               "lost disk: a restarted peer reports only what it has applied",
               List.of(ServerBug.LOST_DISK),
               List.of(

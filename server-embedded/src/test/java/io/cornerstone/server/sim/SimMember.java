@@ -50,6 +50,13 @@ final class SimMember {
       SimClock clock,
       long number) {}
 
+  private record StaticOrigin(InitialCluster find) implements MemberStart.Origin {
+    @Override
+    public boolean needsConfirmation() {
+      return true;
+    }
+  }
+
   private final String name;
   private final InitialCluster initial;
   private final SimWorld world;
@@ -164,7 +171,7 @@ final class SimMember {
 
   /** Starts a process. Fails the run if the disk cannot be opened. */
   void start() {
-    start(new MemberStart(DIRECTORY, initial, true, true).withSizes(SIZES));
+    start(new MemberStart(DIRECTORY, null, new StaticOrigin(initial), initial, false, SIZES));
   }
 
   /** Starts a process that forces a new cluster with itself as the only member. */

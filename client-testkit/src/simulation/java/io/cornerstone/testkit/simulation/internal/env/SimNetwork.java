@@ -381,6 +381,11 @@ public final class SimNetwork {
     }
 
     @Override
+    public CompletableFuture<ClusterIntroduction> introduce(long member, Duration timeout) {
+      return ask(member, () -> handler(member).introduce());
+    }
+
+    @Override
     public CompletableFuture<Integer> version(long member, int mark, Duration timeout) {
       return ask(member, () -> handler(member).version(mark));
     }
