@@ -162,7 +162,8 @@ public final class ClusterConfig {
   /**
    * Sets whether the member removes all other members from its cluster when it starts. If that
    * removes a voter, the revision rises to the time in microseconds, so that fencing tokens keep
-   * growing, and the history is compacted.
+   * growing, and the history is compacted. With static membership, the start fails while other
+   * voters answer that make a quorum with this member.
    */
   public ClusterConfig withForcesNewCluster(boolean forces) {
     return new ClusterConfig(

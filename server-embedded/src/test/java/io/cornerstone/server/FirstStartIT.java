@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -287,10 +288,63 @@ class FirstStartIT {
     assertThat(cluster.client(0).get("order")).contains("paid");
   }
 
+  @Test
+  void aForcedStartIsRefusedWhileItsClusterCanHaveAQuorum() {
+    start(0, 1, 2);
+    cluster.client(0).put("order", "paid");
+    cluster.kill(0);
+
+    assertRefused(forced(0), "m1", "m2", "stop them", "--force-new-cluster", "restore a snapshot");
+    cluster.kill(2);
+    assertRefused(forced(0), "m1", "withForcesNewCluster");
+
+    start(0);
+    assertThat(call(client -> client.cluster().memberList()).members()).hasSize(3);
+    assertThat(cluster.client(0).get("order")).contains("paid");
+  }
+
+  @Test
+  void aForcedStartAsksVotersThatOnlyItsLogHas() {
+    final ServerConfig alone = cluster.config(0).withCluster(ClusterConfig.DEFAULT);
+    cluster.launch(alone);
+    cluster.awaitReady(0);
+    final Map<String, List<URI>> two = new TreeMap<>(cluster.config(1).cluster().initialMembers());
+    two.remove("m2");
+    final String url = cluster.config(1).listeners().peerUrls().get(0).toString();
+    call(client -> client.cluster().memberAdd(List.of(url)));
+    final ServerConfig second = joining(1);
+    cluster.launch(second.withCluster(second.cluster().withInitialMembers(two)));
+    cluster.awaitReady(1);
+    cluster.kill(0);
+
+    assertRefused(forced(0), url);
+  }
+
+  @Test
+  void aForcedStartIgnoresAMinorityAndOtherClusters() {
+    try (Cluster five = new Cluster(root.resolve("five"), 5, config -> config)) {
+      IntStream.range(0, 3).forEach(five::launch);
+      five.awaitReady(0);
+      five.kill(0);
+      five.kill(2);
+      five.launch(five.config(3).withCluster(ClusterConfig.DEFAULT));
+      five.awaitReady(3);
+      final ServerConfig config = five.config(0);
+
+      five.launch(config.withCluster(config.cluster().withForcesNewCluster(true)));
+
+      five.awaitReady(0);
+    }
+  }
+
+  private ServerConfig forced(int number) {
+    final ServerConfig config = cluster.config(number);
+    return config.withCluster(config.cluster().withForcesNewCluster(true));
+  }
+
   private long forceAndWrite() {
     cluster.kill(0);
-    final ServerConfig config = cluster.config(0);
-    cluster.launch(config.withCluster(config.cluster().withForcesNewCluster(true)));
+    cluster.launch(forced(0));
     cluster.awaitReady(0);
     return cluster.client(0).put("next", "").getHeader().getRevision();
   }

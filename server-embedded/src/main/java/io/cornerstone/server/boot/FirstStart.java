@@ -1,11 +1,13 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.protocol.Member;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.RestoreMark;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.member.MemberStart;
+import io.cornerstone.server.membership.ForcedStartCheck;
 import io.cornerstone.server.membership.PeerUrls;
 import io.cornerstone.server.membership.ServedCheck;
 import io.cornerstone.server.mvcc.Engine;
@@ -13,6 +15,7 @@ import io.cornerstone.server.mvcc.RevisionRaise;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.EventLoops;
 import io.cornerstone.server.peer.Introductions;
+import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -23,7 +26,8 @@ import java.util.TreeMap;
 
 /**
  * Decides whether a member with an empty or newly restored directory may start, and as which
- * member. At all later starts, the data alone determines the cluster and the member.
+ * member. At all later starts, the data alone determines the cluster and the member. The forced
+ * start of a new cluster is checked here too.
  */
 record FirstStart(
     ServerConfig config, ServerSeams seams, Port peerPort, EventLoops peerLoop, Scheduler scheduler)
@@ -75,6 +79,12 @@ record FirstStart(
     ServedCheck.checkRestored(restored, askPeers(restored));
   }
 
+  @Override
+  public void checkForced(Wal.Metadata identity, List<Member> otherVoters) throws IOException {
+    final long self = identity.memberId();
+    ForcedStartCheck.check(identity.clusterId(), self, otherVoters, ask(otherVoters, self).byUrl());
+  }
+
   /** A restore without the list makes each member a cluster of its own, all with the same id. */
   private void checkList(InitialCluster restored) throws IOException {
     final Map<String, List<URI>> wanted = new TreeMap<>(config.cluster().initialMembers());
@@ -111,14 +121,18 @@ record FirstStart(
   }
 
   private List<ClusterIntroduction> askPeers(InitialCluster initial) {
-    final PeerUrls all = PeerUrls.of(initial.members(), initial.identity().memberId(), List.of());
+    return ask(initial.members(), initial.identity().memberId()).answers();
+  }
+
+  private Introductions ask(List<Member> members, long self) {
+    final PeerUrls all = PeerUrls.of(members, self, List.of());
     final List<URI> urls = all.others().values().stream().flatMap(List::stream).toList();
     if (urls.isEmpty()) {
-      return List.of();
+      return new Introductions(Map.of(), List.of());
     }
     // The port refuses all calls for now. Founders that start together would otherwise each wait
     // for the others' answers.
     peerPort.open();
-    return Introductions.ask(peerLoop, urls, seams.program(), ANSWER_TIME).answers();
+    return Introductions.ask(peerLoop, urls, seams.program(), ANSWER_TIME);
   }
 }

@@ -5,6 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.MemberPromoteRequest;
 import io.cornerstone.protocol.MemberRemoveRequest;
+import io.cornerstone.protocol.MemberUpdateRequest;
 import io.cornerstone.server.apply.AddedLearner;
 import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.apply.Command;
@@ -56,8 +57,8 @@ public final class NewCluster {
   public static DataDirectory.Opened force(
       DataDirectory directory, DataDirectory.Opened opened, long revision) throws IOException {
     final NewCluster cluster = new NewCluster(opened);
-    final TreeMap<Long, Boolean> others = cluster.others();
-    final boolean removesVoters = others.containsValue(false);
+    final TreeMap<Long, Member> others = cluster.others();
+    final boolean removesVoters = others.values().stream().anyMatch(one -> !one.getIsLearner());
     final DataDirectory.Opened forced;
     if (removesVoters) {
       SurvivorStore.recover(directory, opened, cluster::survivor, revision);
@@ -71,6 +72,12 @@ public final class NewCluster {
         others.size(),
         removesVoters);
     return forced;
+  }
+
+  /** Returns the voters that {@link #force} would remove. Changes nothing. */
+  public static List<Member> otherVoters(DataDirectory.Opened opened) throws IOException {
+    return new NewCluster(opened)
+        .others().values().stream().filter(one -> !one.getIsLearner()).toList();
   }
 
   private Member survivor(Applier applier) {
@@ -114,47 +121,55 @@ public final class NewCluster {
     return entries;
   }
 
-  /** Returns the other members after the whole log is applied. The value is true for a learner. */
-  private TreeMap<Long, Boolean> others() throws IOException {
-    final TreeMap<Long, Boolean> learners = new TreeMap<>();
+  /** Returns the other members after the whole log is applied, by id. */
+  private TreeMap<Long, Member> others() throws IOException {
+    final TreeMap<Long, Member> members = new TreeMap<>();
     for (Member member : opened.stateMachine().applier().members()) {
-      learners.put(member.getID(), member.getIsLearner());
+      members.put(member.getID(), member);
     }
     final SortedSet<Long> removed = new TreeSet<>(opened.stateMachine().applier().removedMembers());
     for (Entry entry : opened.restored().tail()) {
       if (entry.type() == Entry.Type.CONFIG
           && !entry.data().isEmpty()
           && entry.index() > opened.stateMachine().applier().applied().index()) {
-        foresee(Command.decode(entry.data()), learners, removed);
+        foresee(Command.decode(entry.data()), members, removed);
       }
     }
-    if (!learners.containsKey(self)) {
+    if (!members.containsKey(self)) {
       throw new IOException(
           "force-new-cluster: member "
               + Long.toHexString(self)
               + " is no longer a member of its cluster");
     }
-    learners.remove(self);
-    return learners;
+    members.remove(self);
+    return members;
   }
 
   /** Predicts the effect of a change that is not applied yet. An addition counts as accepted. */
   private static void foresee(
-      Command command, TreeMap<Long, Boolean> learners, SortedSet<Long> removed) {
+      Command command, TreeMap<Long, Member> members, SortedSet<Long> removed) {
     try {
       switch (command.kind()) {
-        case MEMBER_ADD -> foreseeAdded(Member.parseFrom(command.payload()), learners, removed);
+        case MEMBER_ADD -> foreseeAdded(Member.parseFrom(command.payload()), members, removed);
         case LEARNER_ADD ->
-            foreseeAdded(AddedLearner.decode(command.payload()).learner(), learners, removed);
+            foreseeAdded(AddedLearner.decode(command.payload()).learner(), members, removed);
         case MEMBER_PROMOTE ->
-            learners.computeIfPresent(
-                MemberPromoteRequest.parseFrom(command.payload()).getID(), (id, was) -> false);
+            members.computeIfPresent(
+                MemberPromoteRequest.parseFrom(command.payload()).getID(),
+                (id, was) -> was.toBuilder().setIsLearner(false).build());
+        case MEMBER_UPDATE -> {
+          final MemberUpdateRequest update = MemberUpdateRequest.parseFrom(command.payload());
+          members.computeIfPresent(
+              update.getID(),
+              (id, was) ->
+                  was.toBuilder().clearPeerURLs().addAllPeerURLs(update.getPeerURLsList()).build());
+        }
         case MEMBER_REMOVE -> {
           final long gone = MemberRemoveRequest.parseFrom(command.payload()).getID();
           final boolean keepsAVoter =
-              learners.entrySet().stream().anyMatch(one -> one.getKey() != gone && !one.getValue());
+              members.values().stream().anyMatch(one -> one.getID() != gone && !one.getIsLearner());
           if (keepsAVoter) {
-            learners.remove(gone);
+            members.remove(gone);
             removed.add(gone);
           }
         }
@@ -166,9 +181,9 @@ public final class NewCluster {
   }
 
   private static void foreseeAdded(
-      Member added, TreeMap<Long, Boolean> learners, SortedSet<Long> removed) {
+      Member added, TreeMap<Long, Member> members, SortedSet<Long> removed) {
     if (!removed.contains(added.getID())) {
-      learners.putIfAbsent(added.getID(), added.getIsLearner());
+      members.putIfAbsent(added.getID(), added);
     }
   }
 

@@ -99,6 +99,7 @@ final class MemberFiles {
     try {
       checkIdentity(found.identity(), start);
       if (start.forcesNewCluster()) {
+        start.origin().checkForced(found.identity(), NewCluster.otherVoters(found));
         return NewCluster.force(directory, found, RevisionRaise.at(clock.wallMillis()));
       }
       if (found.isUnusedRestore()) {

@@ -1,12 +1,15 @@
 package io.cornerstone.server.member;
 
+import io.cornerstone.protocol.Member;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.NewCluster;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.mvcc.Engine;
+import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +61,13 @@ public record MemberStart(
      * @throws IOException with a message of one line, if the member must not start
      */
     default void checkRestored(InitialCluster restored) throws IOException {}
+
+    /**
+     * Checks a member before it forces a new cluster. May block.
+     *
+     * @throws IOException with a message of one line, if the member must not start
+     */
+    default void checkForced(Wal.Metadata identity, List<Member> otherVoters) throws IOException {}
   }
 
   /** With the default file sizes. */

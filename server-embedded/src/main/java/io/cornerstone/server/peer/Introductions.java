@@ -14,20 +14,28 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
  * What the peers of a member that has not started yet say about their cluster.
  *
+ * @param byUrl the usable answers, in the order of the URLs
  * @param failures one line for each URL without a usable answer
  */
-public record Introductions(List<ClusterIntroduction> answers, List<String> failures) {
+public record Introductions(Map<URI, ClusterIntroduction> byUrl, List<String> failures) {
   private static final Duration STEP = Duration.ofMillis(20);
 
   /** Ends the calls even if the network thread hangs or has died. */
   private static final Duration WAIT_MAX = Duration.ofSeconds(30);
+
+  public List<ClusterIntroduction> answers() {
+    return List.copyOf(byUrl.values());
+  }
 
   /**
    * Asks all URLs in parallel. Blocks until all have answered or failed, or the time is over.
@@ -81,12 +89,12 @@ public record Introductions(List<ClusterIntroduction> answers, List<String> fail
 
   private static Introductions collect(
       List<URI> urls, List<CompletableFuture<Introduction>> calls) {
-    final List<ClusterIntroduction> answers = new ArrayList<>();
+    final Map<URI, ClusterIntroduction> answers = new LinkedHashMap<>();
     final List<String> failures = new ArrayList<>();
     for (int i = 0; i < urls.size(); i++) {
       calls.get(i).completeExceptionally(Status.DEADLINE_EXCEEDED.asRuntimeException());
       try {
-        answers.add(ClusterIntroduction.decode(Waiting.join(calls.get(i))));
+        answers.put(urls.get(i), ClusterIntroduction.decode(Waiting.join(calls.get(i))));
       } catch (IOException e) {
         failures.add(urls.get(i) + ": " + e.getMessage());
       } catch (CompletionException e) {
@@ -100,6 +108,6 @@ public record Introductions(List<ClusterIntroduction> answers, List<String> fail
                     + ProxiedHosts.hint(urls.get(i).toString()));
       }
     }
-    return new Introductions(List.copyOf(answers), List.copyOf(failures));
+    return new Introductions(Collections.unmodifiableMap(answers), List.copyOf(failures));
   }
 }
