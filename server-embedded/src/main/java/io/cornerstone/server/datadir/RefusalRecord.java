@@ -72,9 +72,10 @@ public final class RefusalRecord {
             ("member %x has already been bootstrapped, and its data is gone: its peers refused it"
                     + " at an earlier start. To replace it, run \"cornerstone ctl member remove"
                     + " %1$x\" and \"cornerstone ctl member add\" at another member unless you have"
-                    + " done so, and start it with --initial-cluster-state=existing. If the others"
+                    + " done so, and start it with --initial-cluster-state=existing"
+                    + " (in Java, withJoinsExisting). If the others"
                     + " have lost their majority for good, first start one of them with"
-                    + " --force-new-cluster. %s")
+                    + " --force-new-cluster (in Java, withForcesNewCluster). %s")
                 .formatted(refused.memberId(), wayOut()));
       }
     }

@@ -23,8 +23,7 @@ public final class ForcedStartCheck {
   public static void check(
       long clusterId, long self, List<Member> otherVoters, Map<URI, ClusterIntroduction> answers)
       throws IOException {
-    final Map<Long, List<URI>> urls =
-        PeerUrls.of(otherVoters, self, List.of()).others();
+    final Map<Long, List<URI>> urls = PeerUrls.of(otherVoters, self, List.of()).others();
     final List<Member> running =
         otherVoters.stream()
             .filter(

@@ -82,7 +82,8 @@ public final class ServedCheck {
         member.getID(),
         ("member %x has already been bootstrapped, and its data is gone. To replace it, run"
                 + " \"cornerstone ctl member remove %1$x\" and %s. If the others have lost their"
-                + " majority for good, first start one of them with --force-new-cluster")
+                + " majority for good, first start one of them with --force-new-cluster"
+                + " (in Java, withForcesNewCluster)")
             .formatted(member.getID(), addition(name, member)));
   }
 
@@ -96,7 +97,8 @@ public final class ServedCheck {
                 cluster.clusterId(),
                 self.getID(),
                 fact
-                    + " and added again: start it with an empty data directory and --initial-cluster-state=existing");
+                    + " and added again: start it with an empty data directory and"
+                    + " --initial-cluster-state=existing (in Java, withJoinsExisting)");
       }
     }
     return new RefusedIdException(
@@ -107,7 +109,8 @@ public final class ServedCheck {
 
   private static String addition(String name, Member member) {
     return ("\"cornerstone ctl member add %s --peer-urls=%s\" at another member, and start it"
-            + " with an empty data directory and --initial-cluster-state=existing")
+            + " with an empty data directory and --initial-cluster-state=existing"
+            + " (in Java, withJoinsExisting)")
         .formatted(name, PeerUrls.withoutLogins(member));
   }
 }

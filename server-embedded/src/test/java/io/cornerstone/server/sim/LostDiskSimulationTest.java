@@ -1,6 +1,7 @@
 package io.cornerstone.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.util.ArrayList;
@@ -55,6 +56,10 @@ class LostDiskSimulationTest {
             world.run(random.nextLong(3 * SimWorld.SECOND));
             member.start();
           }
+          story.await("the refusal", () -> wiped.life() == null);
+          // The power fails before the refused files are deleted.
+          assertThatThrownBy(() -> wiped.open(wiped.disk().kill()))
+              .hasMessageContaining("its peers refused it at an earlier start");
         });
   }
 

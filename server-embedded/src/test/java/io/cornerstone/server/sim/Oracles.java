@@ -166,6 +166,9 @@ final class Oracles {
     try {
       opened = member.open(left);
     } catch (IOException | RuntimeException e) {
+      if (member.hasLostDisk() && String.valueOf(e.getMessage()).contains("its peers refused it")) {
+        return;
+      }
       throw world.failure(member.name() + " could not restart if it crashed now", e);
     }
     try {

@@ -69,6 +69,7 @@ final class SimMember {
   private boolean hasFailed;
   private boolean isRetired;
   private boolean isTampered;
+  private boolean hasLostDisk;
   private @Nullable Runnable repair;
   private @Nullable Throwable lastFailure;
 
@@ -184,7 +185,12 @@ final class SimMember {
     crash(false);
     world.trace("%s loses its disk", name);
     disk = new SimDisk();
+    hasLostDisk = true;
     world.oracles().wiped(this);
+  }
+
+  boolean hasLostDisk() {
+    return hasLostDisk;
   }
 
   /** Starts a founder on an empty disk, unless the answers of its peers forbid that. */
