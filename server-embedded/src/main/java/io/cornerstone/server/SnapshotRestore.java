@@ -5,9 +5,10 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores a snapshot file of this server or of etcd as a new cluster. Keys with all their
- * revisions, leases with their full time to live, alarms, users and roles are kept; the cluster and
- * its members are new.
+ * Restores a snapshot file of this server or of etcd as a new cluster. Keys, leases with their full
+ * time to live, alarms, users and roles are kept; the cluster and its members are new. The revision
+ * rises by one billion and the history is compacted, so that fencing tokens keep growing and
+ * watchers cannot miss changes; see {@link #withRevisionIncrease}.
  *
  * <pre>{@code
  * SnapshotRestore.from(file).run(config);
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * each other. Immutable.
  */
 public final class SnapshotRestore {
+  private static final long DEFAULT_INCREASE = 1_000_000_000;
+
   private final Path file;
   private final boolean checksHash;
   private final long revisionIncrease;
@@ -32,9 +35,9 @@ public final class SnapshotRestore {
     this.revisionIncrease = Check.atLeast("revisionIncrease", 0, revisionIncrease);
   }
 
-  /** Restores this file, whose hash must be valid, with its revisions. */
+  /** Restores this file, whose hash must be valid. */
   public static SnapshotRestore from(Path file) {
-    return new SnapshotRestore(file, true, 0, null);
+    return new SnapshotRestore(file, true, DEFAULT_INCREASE, null);
   }
 
   /** Accepts a file without a valid hash, such as a copy of an etcd database. */
@@ -44,7 +47,10 @@ public final class SnapshotRestore {
 
   /**
    * Raises the revision by this number and marks all lower revisions as compacted. Watches that
-   * resume from the old cluster then fail instead of missing events.
+   * resume from the old cluster then fail instead of missing events. The default is one billion.
+   * Zero keeps the revision and the history of the file, so the cluster repeats the revisions that
+   * followed the snapshot. A second restore of one file repeats those of the first, unless it has a
+   * greater number.
    *
    * @throws IllegalArgumentException if the number is negative
    */
@@ -89,8 +95,8 @@ public final class SnapshotRestore {
    */
   @Deprecated
   public record Options(boolean skipHashCheck, long bumpRevisions) {
-    /** Checks the hash and keeps the revisions of the file. */
-    public static final Options DEFAULT = new Options(false, 0);
+    /** Checks the hash and raises the revision by one billion. */
+    public static final Options DEFAULT = new Options(false, DEFAULT_INCREASE);
 
     /** Refuses a negative number of revisions. */
     public Options {

@@ -209,6 +209,7 @@ class FirstStartIT {
 
     awaitRefusalBy(1, "to revision " + (2 + INCREASE));
     awaitRefusalBy(2, "to revision " + (2 + INCREASE));
+    awaitRefusalBy(2, "--bump-revision 0");
     assertThat(cluster.member(2).leaderId()).isZero();
   }
 

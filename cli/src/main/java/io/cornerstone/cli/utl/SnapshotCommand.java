@@ -91,16 +91,16 @@ public final class SnapshotCommand {
           "bump-revision",
           Flag.Group.OTHER,
           FlagType.number(0, Long.MAX_VALUE / 2, "revisions"),
-          "0",
-          "Number by which to raise the revision; requires --mark-compacted.");
+          "1000000000",
+          "Number by which to raise the revision; 0 keeps the revision and history of the file.");
 
   private static final Flag<Boolean> MARK_COMPACTED =
       RESTORE.add(
           "mark-compacted",
           Flag.Group.OTHER,
           FlagType.SWITCH,
-          "false",
-          "Mark all revisions below the raised one as compacted; requires --bump-revision.");
+          "true",
+          "Mark all revisions below the raised one as compacted, as every raise does.");
 
   private static final Flag<String> WRITE_OUT = WriteOut.addTo(STATUS);
 
@@ -152,8 +152,12 @@ public final class SnapshotCommand {
   private void restore(Operands operands) {
     FlagValues values = CommandLine.read(RESTORE, operands.flags(), Map.of());
     long bump = values.get(BUMP_REVISION);
-    if ((bump > 0) != values.get(MARK_COMPACTED)) {
-      throw new BadUsageException("--mark-compacted and --bump-revision must be given together");
+    if (values.isGiven(MARK_COMPACTED) && (bump > 0) != values.get(MARK_COMPACTED)) {
+      throw new BadUsageException(
+          bump > 0
+              ? "a raised revision is always marked as compacted: drop --mark-compacted=false, or"
+                  + " pass --bump-revision 0 to keep the revision and history of the file"
+              : "--mark-compacted has no effect with --bump-revision 0: drop one of the two flags");
     }
     ServerConfig config = ServerSettings.toConfig(values);
     Path file = file(operands);

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SnapshotCommandIT {
   @TempDir private Path temp;
@@ -98,13 +100,45 @@ class SnapshotCommandIT {
     assertOneLine("already has a log");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "--name=default, 1000000000",
+    "--mark-compacted, 1000000000",
+    "--bump-revision=5, 5",
+    "--bump-revision=5 --mark-compacted, 5",
+    "--bump-revision=0, 0",
+    "--bump-revision=0 --mark-compacted=false, 0"
+  })
+  void aRestoreRaisesTheRevisionUnlessToldOtherwise(String flags, long increase) {
+    Path file = temp.resolve("saved.db");
+    long saved;
+    try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT);
+        Client client = server.newClient()) {
+      server.ready().join();
+      saved = client.kv().put("key", "value").join().header().revision();
+      client.maintenance().snapshot(file).join();
+    }
+    Path data = temp.resolve("data");
+    List<String> words = new ArrayList<>(List.of("restore", file.toString(), "--data-dir=" + data));
+    words.addAll(List.of(flags.split(" ")));
+
+    assertThat(run(words.toArray(String[]::new))).isEqualTo(ExitCode.OK);
+
+    try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.singleMember(data));
+        Client client = server.newClient()) {
+      server.ready().join();
+      assertThat(client.kv().get("key").join().header().revision()).isEqualTo(saved + increase);
+    }
+  }
+
   @Test
-  void bumpRevisionAndMarkCompactedRequireEachOther() {
-    assertThat(run("restore", "f", "--bump-revision=5")).isEqualTo(ExitCode.USAGE);
-    assertOneLine("must be given together");
+  void markCompactedMustNotContradictTheIncrease() {
+    assertThat(run("restore", "f", "--mark-compacted=false")).isEqualTo(ExitCode.USAGE);
+    assertOneLine("pass --bump-revision 0");
     err.reset();
-    assertThat(run("restore", "f", "--mark-compacted")).isEqualTo(ExitCode.USAGE);
-    assertOneLine("must be given together");
+    assertThat(run("restore", "f", "--bump-revision=0", "--mark-compacted"))
+        .isEqualTo(ExitCode.USAGE);
+    assertOneLine("drop one of the two flags");
   }
 
   @Test

@@ -47,7 +47,8 @@ class ReleasedFixturesIT {
 
   private static void restore(Path snapshot, Path directory) throws IOException {
     String dataDir = "--data-dir=" + directory.resolve("restored");
-    CommandResult result = Released.run("snapshot", "restore", snapshot.toString(), dataDir);
+    CommandResult result =
+        Released.run("snapshot", "restore", snapshot.toString(), dataDir, "--bump-revision=0");
     assertThat(result.exitCode()).as(result.both()).isZero();
     pack(directory, Released.version() + "-restored.zip");
   }

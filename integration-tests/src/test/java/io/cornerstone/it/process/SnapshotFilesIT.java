@@ -222,7 +222,7 @@ class SnapshotFilesIT {
     if (kind == Target.ETCD) {
       command.addAll(List.of(etcd.etcdctl().toString(), "snapshot", "restore", file.toString()));
     } else {
-      command.addAll(ours("restore", file.toString()));
+      command.addAll(ours("restore", file.toString(), "--bump-revision=0"));
     }
     command.addAll(flags);
     CommandResult result = run(command);

@@ -22,8 +22,10 @@ final class RestoreHeader {
     }
     return Status.FAILED_PRECONDITION.withDescription(
         ("the members come from different restores: the caller was %s, and the called member was %s."
-                + " Restore all members from one file with one --bump-revision, or remove the"
-                + " member that differs and add it again without data")
+                + " Restore all members from one file with one --bump-revision (in Java,"
+                + " withRevisionIncrease), or remove the member that differs and add it again"
+                + " without data. To match a member that has kept the revision of the file, pass"
+                + " --bump-revision 0")
             .formatted(caller, own.get()));
   }
 }
