@@ -37,6 +37,8 @@ module io.cornerstone.recipes {
   exports io.cornerstone.recipes.pubsub;
   exports io.cornerstone.recipes.queue;
   exports io.cornerstone.recipes.session;
+  exports io.cornerstone.recipes.session.internal to
+      io.cornerstone.spring;
   exports io.cornerstone.recipes.sync;
 
   // A qualified export does not reach a jar on the class path, where Surefire puts the dependencies
@@ -47,4 +49,5 @@ module io.cornerstone.recipes {
   opens io.cornerstone.recipes.internal.layout;
   opens io.cornerstone.recipes.internal.plumbing;
   opens io.cornerstone.recipes.internal.work;
+  opens io.cornerstone.recipes.session.internal;
 }

@@ -465,14 +465,6 @@ public final class ClientConfig {
     return Optional.ofNullable(callbackExecutor);
   }
 
-  /**
-   * @deprecated Use {@link #callbackExecutor}.
-   */
-  @Deprecated
-  public @Nullable Executor suppliedExecutor() {
-    return callbackExecutor;
-  }
-
   /** The user name and the first password; empty if the client does not log in. */
   public Optional<Credentials> credentials() {
     return Optional.ofNullable(credentials);

@@ -8,16 +8,7 @@ package io.cornerstone.client;
  * @param revision the revision of the store after the operation; 0 where etcd does not set it
  * @param raftTerm the Raft term of the member that answered
  */
-@SuppressWarnings("InlineMeSuggester")
 public record Header(long clusterId, long memberId, long revision, long raftTerm) {
   /** The header of an answer that has none. */
   public static final Header NONE = new Header(0, 0, 0, 0);
-
-  /**
-   * @deprecated Use this header itself. Results that had nothing but a header are now that header.
-   */
-  @Deprecated
-  public Header header() {
-    return this;
-  }
 }

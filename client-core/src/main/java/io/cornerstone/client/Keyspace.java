@@ -1,7 +1,5 @@
 package io.cornerstone.client;
 
-import static java.util.Objects.requireNonNull;
-
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.lease.Leases;
 import io.cornerstone.client.txn.Txn;
@@ -21,7 +19,6 @@ import java.util.concurrent.Executor;
  * <p>Views own no resources: they work as long as their client is open, and are not closed.
  * Threads, deadlines and failures are those of the client.
  */
-@SuppressWarnings("InlineMeSuggester")
 public interface Keyspace {
   /** Get, put, delete, compact. */
   Kv kv();
@@ -40,12 +37,4 @@ public interface Keyspace {
    * ClientConfig#callbackExecutor()}, or the client's own pool. Recipes run their steps on it too.
    */
   Executor callbackExecutor();
-
-  /**
-   * @deprecated Use the client itself, which is a key space.
-   */
-  @Deprecated
-  static Keyspace of(Client client) {
-    return requireNonNull(client, "client");
-  }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TlsFiles {
   /** Trusts the default trust store of the JVM and sends no client certificate. */
-  public static final TlsFiles DEFAULT = new TlsFiles(null, null, null);
+  public static final TlsFiles DEFAULT = new TlsFiles(null, null, null, null, null);
 
   /** As {@link #DEFAULT}, but an endpoint that leaves the choice open uses TLS. */
   static final TlsFiles REQUIRED =
@@ -45,14 +45,6 @@ public final class TlsFiles {
       Optional<String> serverName,
       boolean isRequired) {
     static final Handshake ANY = new Handshake(List.of(), List.of(), Optional.empty(), false);
-  }
-
-  /**
-   * @deprecated Start from {@link #DEFAULT}.
-   */
-  @Deprecated
-  public TlsFiles(@Nullable Path trustedCa, @Nullable Path certificate, @Nullable Path key) {
-    this(trustedCa, certificate, key, null, null);
   }
 
   private TlsFiles(

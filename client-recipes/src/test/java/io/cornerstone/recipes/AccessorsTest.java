@@ -7,6 +7,9 @@ import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.config.internal.ConfigAccess;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.internal.QueueAccess;
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import io.cornerstone.testkit.simulation.Simulation;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +22,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An accessor works whichever class is initialized first: it, or the one that implements it. */
 class AccessorsTest {
   @ParameterizedTest
-  @ValueSource(classes = {ConfigAccess.class, LiveConfig.class, QueueAccess.class, WorkQueue.class})
+  @ValueSource(
+      classes = {
+        ConfigAccess.class,
+        LiveConfig.class,
+        QueueAccess.class,
+        WorkQueue.class,
+        SessionAccess.class,
+        Session.class,
+        SessionKeeper.class
+      })
   void theRecipesWorkAfterThisClass(Class<?> first) throws ReflectiveOperationException {
     ClassLoader fresh = new FreshRecipes();
 

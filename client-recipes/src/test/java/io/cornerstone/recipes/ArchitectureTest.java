@@ -19,6 +19,7 @@ import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.queue.ItemFailure;
 import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.session.EphemeralKey;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.lang.ref.ReferenceQueue;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ class ArchitectureTest {
   private static final List<String> FLOORS =
       List.of(
           "internal\\.(plumbing|watch|layout|context|meters|commit)",
-          "session|internal\\.shared",
+          "session.*|internal\\.shared",
           "internal\\.(contention|barrier|thread|work)",
           "lock|election|queue.*|discovery|group|config.*|pubsub|sync|grpc|observe\\..*",
           "coordinator\\.internal.*");
@@ -75,6 +76,7 @@ class ArchitectureTest {
         // An accessor names the public types of the package that implements it.
         .ignoreDependency(ConfigAccess.class, LiveConfig.class)
         .ignoreDependency(equivalentTo(QueueAccess.class), resideInAPackage(ROOT + "queue"))
+        .ignoreDependency(equivalentTo(SessionAccess.class), resideInAPackage(ROOT + "session"))
         .check(CLASSES);
   }
 

@@ -27,7 +27,6 @@ import java.util.concurrent.CompletableFuture;
  * <p>A process can run several servers. A server stops by itself if it cannot write to its disk,
  * finds its data damaged, or is removed from the cluster; see {@link #stopped}. Thread-safe.
  */
-@SuppressWarnings("InlineMeSuggester")
 public final class EmbeddedServer implements AutoCloseable {
   static {
     ServerAccess.register(EmbeddedServer::new, new ConfigInternals());
@@ -79,14 +78,6 @@ public final class EmbeddedServer implements AutoCloseable {
    */
   public List<URI> httpUrls() {
     return run.httpUrls();
-  }
-
-  /**
-   * @deprecated Use {@link #httpUrls}.
-   */
-  @Deprecated
-  public List<URI> clientHttpUrls() {
-    return httpUrls();
   }
 
   /** Returns the URLs for metrics and health checks only, with the ports that are bound. */

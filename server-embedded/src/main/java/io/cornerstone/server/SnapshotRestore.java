@@ -79,38 +79,4 @@ public final class SnapshotRestore {
   public void run(ServerConfig config) {
     SnapshotImport.run(file, Check.notNull("config", config), walDir, checksHash, revisionIncrease);
   }
-
-  /**
-   * @deprecated Use {@link #from} and {@link #run(ServerConfig)}.
-   */
-  @Deprecated
-  public static void run(Path file, ServerConfig config, Options options) {
-    Check.notNull("options", options);
-    new SnapshotRestore(file, !options.skipHashCheck(), options.bumpRevisions(), null).run(config);
-  }
-
-  /**
-   * @deprecated Use {@link SnapshotRestore#withoutHashCheck} and {@link
-   *     SnapshotRestore#withRevisionIncrease}.
-   */
-  @Deprecated
-  public record Options(boolean skipHashCheck, long bumpRevisions) {
-    /** Checks the hash and raises the revision by one billion. */
-    public static final Options DEFAULT = new Options(false, DEFAULT_INCREASE);
-
-    /** Refuses a negative number of revisions. */
-    public Options {
-      Check.atLeast("bumpRevisions", 0, bumpRevisions);
-    }
-
-    /** Accepts a file without a valid hash. */
-    public Options withSkipHashCheck() {
-      return new Options(true, bumpRevisions);
-    }
-
-    /** Raises the revision by this number. */
-    public Options withBumpRevisions(long revisions) {
-      return new Options(skipHashCheck, revisions);
-    }
-  }
 }

@@ -28,7 +28,6 @@ class LoginInUrlTest {
           "unix:anna:hidden@127.0.0.1:1",
           "anna:hidden@127.0.0.1:1");
 
-  @SuppressWarnings("deprecation") // The builder is still in use.
   static Stream<Named<Consumer<List<URI>>>> settings() {
     final ListenerConfig on = ListenerConfig.DEFAULT;
     return Stream.of(
@@ -39,18 +38,7 @@ class LoginInUrlTest {
         Named.of("httpUrls", on::withHttpUrls),
         Named.of("metricsUrls", on::withMetricsUrls),
         Named.of("members", urls -> ClusterConfig.DEFAULT.withInitialMembers(Map.of("a", urls))),
-        Named.of("join", urls -> JoinConfig.of(urls.get(0).toString())),
-        Named.of("builder, client", urls -> ServerConfig.builder().listenClientUrls(urls).build()),
-        Named.of("builder, peer", urls -> ServerConfig.builder().listenPeerUrls(urls).build()),
-        Named.of(
-            "builder, advertised client",
-            urls -> ServerConfig.builder().advertiseClientUrls(urls).build()),
-        Named.of(
-            "builder, advertised peer",
-            urls -> ServerConfig.builder().initialAdvertisePeerUrls(urls).build()),
-        Named.of(
-            "builder, members",
-            urls -> ServerConfig.builder().initialCluster(Map.of("a", urls)).build()));
+        Named.of("join", urls -> JoinConfig.of(urls.get(0).toString())));
   }
 
   @ParameterizedTest

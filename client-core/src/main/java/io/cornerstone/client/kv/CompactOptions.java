@@ -9,11 +9,7 @@ public final class CompactOptions {
 
   private final boolean physical;
 
-  /**
-   * @deprecated Start from {@link #DEFAULT}.
-   */
-  @Deprecated
-  public CompactOptions(boolean physical) {
+  private CompactOptions(boolean physical) {
     this.physical = physical;
   }
 

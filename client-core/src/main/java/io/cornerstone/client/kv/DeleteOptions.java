@@ -9,11 +9,7 @@ public final class DeleteOptions {
 
   private final boolean prevKv;
 
-  /**
-   * @deprecated Start from {@link #DEFAULT}.
-   */
-  @Deprecated
-  public DeleteOptions(boolean prevKv) {
+  private DeleteOptions(boolean prevKv) {
     this.prevKv = prevKv;
   }
 

@@ -36,16 +36,11 @@ public final class GetOptions {
     DESCENDING
   }
 
-  /**
-   * @deprecated Use {@link GetOptions#sortTarget} and {@link GetOptions#sortOrder}.
-   */
-  @Deprecated
-  public record Sort(SortTarget target, SortOrder order) {
+  private record Sort(SortTarget target, SortOrder order) {
     /** Ascending by key. */
-    public static final Sort DEFAULT = new Sort(SortTarget.KEY, SortOrder.NONE);
+    static final Sort DEFAULT = new Sort(SortTarget.KEY, SortOrder.NONE);
 
-    /** Refuses null. */
-    public Sort {
+    Sort {
       requireNonNull(target, "target");
       requireNonNull(order, "order");
     }
@@ -150,14 +145,6 @@ public final class GetOptions {
   /** The direction of the order. */
   public SortOrder sortOrder() {
     return sort.order;
-  }
-
-  /**
-   * @deprecated Use {@link #sortTarget} and {@link #sortOrder}.
-   */
-  @Deprecated
-  public Sort sort() {
-    return sort;
   }
 
   /** The lowest modRevision to return; 0 for no bound. */

@@ -16,11 +16,7 @@ public final class PutOptions {
   private final boolean ignoreValue;
   private final boolean ignoreLease;
 
-  /**
-   * @deprecated Start from {@link #DEFAULT}.
-   */
-  @Deprecated
-  public PutOptions(LeaseId lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease) {
+  private PutOptions(LeaseId lease, boolean prevKv, boolean ignoreValue, boolean ignoreLease) {
     this.lease = requireNonNull(lease, "lease");
     this.prevKv = prevKv;
     this.ignoreValue = ignoreValue;

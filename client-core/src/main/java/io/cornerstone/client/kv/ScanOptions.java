@@ -6,21 +6,13 @@ import org.jspecify.annotations.Nullable;
 /** Options of a scan. Immutable; start from {@link #DEFAULT}. */
 public final class ScanOptions {
   /** Pages of 500 keys with their values, linearizable, at the newest revision. */
-  public static final ScanOptions DEFAULT = new ScanOptions(500, 0, false, false);
+  public static final ScanOptions DEFAULT = new ScanOptions(500, 0, false, false, false);
 
   private final int pageSize;
   private final long revision;
   private final boolean keysOnly;
   private final boolean serializable;
   private final boolean resumeAfterCompaction;
-
-  /**
-   * @deprecated Start from {@link #DEFAULT}.
-   */
-  @Deprecated
-  public ScanOptions(int pageSize, long revision, boolean keysOnly, boolean serializable) {
-    this(pageSize, revision, keysOnly, serializable, false);
-  }
 
   private ScanOptions(
       int pageSize,

@@ -43,7 +43,6 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Immutable and thread-safe.
  */
-@SuppressWarnings("InlineMeSuggester")
 public final class Stm {
   static {
     Nesting.setAccessor(Stm::positionIn);
@@ -86,14 +85,6 @@ public final class Stm {
   /** Same as {@link #of(Keyspace)}; for compiled programs that link to this signature. */
   public static Stm of(Client client) {
     return of((Keyspace) requireNonNull(client, "client"));
-  }
-
-  /**
-   * @deprecated Use {@link #of(Keyspace)}.
-   */
-  @Deprecated
-  public static Stm on(Keyspace keyspace) {
-    return of(keyspace);
   }
 
   /** Transactions with other options. */

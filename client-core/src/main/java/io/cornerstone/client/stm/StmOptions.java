@@ -8,7 +8,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Options of optimistic transactions. Immutable; start from {@link #DEFAULT}. */
-@SuppressWarnings("InlineMeSuggester")
 public final class StmOptions {
   /** {@link Isolation#SERIALIZABLE_SNAPSHOT}, 64 attempts, pauses of up to 2 ms to 250 ms. */
   public static final StmOptions DEFAULT =
@@ -20,11 +19,7 @@ public final class StmOptions {
   private final Duration backoffFirst;
   private final Duration backoffMax;
 
-  /**
-   * @deprecated Start from {@link #DEFAULT}.
-   */
-  @Deprecated
-  public StmOptions(Isolation isolation, int attemptsMax, Duration first, Duration max) {
+  private StmOptions(Isolation isolation, int attemptsMax, Duration first, Duration max) {
     if (attemptsMax < 1) {
       throw new IllegalArgumentException("attemptsMax must be positive: " + attemptsMax);
     }
@@ -85,30 +80,6 @@ public final class StmOptions {
 
   /** The greatest bound of a pause. */
   public Duration backoffMax() {
-    return backoffMax;
-  }
-
-  /**
-   * @deprecated Use {@link #withBackoff}.
-   */
-  @Deprecated
-  public StmOptions withPauses(Duration first, Duration max) {
-    return withBackoff(first, max);
-  }
-
-  /**
-   * @deprecated Use {@link #backoffFirst}.
-   */
-  @Deprecated
-  public Duration pauseFirst() {
-    return backoffFirst;
-  }
-
-  /**
-   * @deprecated Use {@link #backoffMax}.
-   */
-  @Deprecated
-  public Duration pauseMax() {
     return backoffMax;
   }
 

@@ -32,7 +32,6 @@ import java.util.concurrent.Executor;
  *
  * <p>Namespaces can be nested; their prefixes are concatenated. Thread-safe.
  */
-@SuppressWarnings("InlineMeSuggester")
 public final class Namespace implements Keyspace {
   private final Keyspace keyspace;
   private final Prefix prefix;
@@ -56,14 +55,6 @@ public final class Namespace implements Keyspace {
   /** Same as {@link #of(Keyspace, String)}; for compiled programs that link to this signature. */
   public static Namespace of(Client client, String prefix) {
     return of((Keyspace) requireNonNull(client, "client"), prefix);
-  }
-
-  /**
-   * @deprecated Use {@link #of(Keyspace, Bytes)}.
-   */
-  @Deprecated
-  public static Namespace on(Keyspace keyspace, Bytes prefix) {
-    return of(keyspace, prefix);
   }
 
   /** The prefix. */

@@ -45,7 +45,6 @@ import org.jspecify.annotations.Nullable;
  * has used all attempts asks the cluster once with a linearizable request. If the cluster is behind
  * a revision that it has reported to this guard, the guard starts again from there.
  */
-@SuppressWarnings("InlineMeSuggester")
 public final class RevisionGuard implements Keyspace {
   private static final int ATTEMPTS_DEFAULT = 8;
   private static final Duration PAUSE_DEFAULT = Duration.ofMillis(20);
@@ -107,14 +106,6 @@ public final class RevisionGuard implements Keyspace {
               + Durations.text(pause));
     }
     return new RevisionGuard(keyspace, learnsFromReads, attemptsMax, pause, seen);
-  }
-
-  /**
-   * @deprecated Use {@link #withRetries}.
-   */
-  @Deprecated
-  public RevisionGuard withPatience(int tries, Duration pause) {
-    return withRetries(tries, pause);
   }
 
   /** The highest revision that was seen; 0 if there is none. */

@@ -10,9 +10,6 @@ import io.cornerstone.protocol.StatusCode;
 public final class StaleReadException extends EtcdException {
   private static final long serialVersionUID = 1;
 
-  private final long seenRevision;
-  private final long returnedRevision;
-
   StaleReadException(long seenRevision, long returnedRevision) {
     super(
         StatusCode.UNAVAILABLE,
@@ -21,23 +18,5 @@ public final class StaleReadException extends EtcdException {
             + seenRevision
             + "; the last answer had revision "
             + returnedRevision);
-    this.seenRevision = seenRevision;
-    this.returnedRevision = returnedRevision;
-  }
-
-  /**
-   * @deprecated Use {@link RevisionGuard#seenRevision}, which is at least this revision.
-   */
-  @Deprecated
-  public long seenRevision() {
-    return seenRevision;
-  }
-
-  /**
-   * @deprecated Use the message, which has the revision of the last answer.
-   */
-  @Deprecated
-  public long answeredRevision() {
-    return returnedRevision;
   }
 }

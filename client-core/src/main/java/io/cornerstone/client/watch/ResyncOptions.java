@@ -19,11 +19,7 @@ public final class ResyncOptions {
   private final Set<Bytes> knownKeys;
   private final int keysMax;
 
-  /**
-   * @deprecated Start from {@link #DEFAULT}.
-   */
-  @Deprecated
-  public ResyncOptions(Set<Bytes> knownKeys, int keysMax) {
+  private ResyncOptions(Set<Bytes> knownKeys, int keysMax) {
     if (keysMax < 1) {
       throw new IllegalArgumentException("keysMax must be positive: " + keysMax);
     }

@@ -12,6 +12,7 @@ import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +90,8 @@ abstract class AfterHold implements JointAcquirer.Entry {
             failure -> session.state().isFinal())
         .exceptionallyCompose(
             failure ->
-                ParkingFuture.failedFuture(session.state().isFinal() ? session.expired() : failure))
+                ParkingFuture.failedFuture(
+                    session.state().isFinal() ? SessionAccess.get().expired(session) : failure))
         .thenApply(
             opened -> {
               second = Optional.of(opened);

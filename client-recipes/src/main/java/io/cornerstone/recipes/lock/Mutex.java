@@ -20,6 +20,7 @@ import io.cornerstone.recipes.internal.contention.WaitNotes;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -210,7 +211,8 @@ public final class Mutex {
     for (int i = 0; i < contenders.size(); i++) {
       KeyValue kv = contenders.get(i);
       String suffix = kv.key().substring(prefix.size()).utf8();
-      if (!kv.lease().equals(session.leaseId()) || !session.isInherited(suffix)) {
+      if (!kv.lease().equals(session.leaseId())
+          || !SessionAccess.get().isInherited(session, suffix)) {
         continue;
       }
       WaitNotes.deleteAll(session, name);

@@ -157,16 +157,6 @@ public final class DeadLetters<T> {
     return new Replay(client, spec.layout(), spec.options().capacity(), countMax).run();
   }
 
-  /**
-   * Replays the items that are dead letters at the start of the call, even if the queue is full.
-   *
-   * @deprecated ignores the capacity and tells no count; use {@link #replayFirst}
-   */
-  @Deprecated(since = "0.3.0")
-  public CompletableFuture<Void> replayAll() {
-    return new Replay(client, spec.layout(), 0, Long.MAX_VALUE).run().thenAccept(count -> {});
-  }
-
   /** Deletes a letter permanently. Has no effect if it is no longer a dead letter. */
   public CompletableFuture<Void> delete(DeadLetter<T> letter) {
     KeyValue entry = letter.entry();

@@ -16,6 +16,7 @@ import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -43,9 +44,8 @@ final class LocalRuns {
     }
   }
 
-  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   static LocalRuns of(SessionKeeper sessions) {
-    return sessions.attachment(LocalRuns.class, LocalRuns::new);
+    return SessionAccess.get().attachment(sessions, LocalRuns.class, LocalRuns::new);
   }
 
   /** Each due time of a timer has an item of its own, so a timer goes by its key. */

@@ -10,6 +10,7 @@ import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -50,9 +51,8 @@ final class Suspects {
   @GuardedBy("this")
   private boolean hasSuspect;
 
-  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   static Suspects of(SessionKeeper sessions) {
-    return sessions.attachment(Suspects.class, Suspects::new);
+    return SessionAccess.get().attachment(sessions, Suspects.class, Suspects::new);
   }
 
   private static boolean needsSeat(KeyValue entry) {

@@ -18,6 +18,7 @@ import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -407,7 +408,8 @@ final class Takers<T> implements TakerLine.Listener {
   @Override
   public void onBroken(@Nullable Throwable failure) {
     if (line != null && (failure != null || line.session().state().isFinal())) {
-      failed(line.session(), failure == null ? line.session().expired() : failure);
+      failed(
+          line.session(), failure == null ? SessionAccess.get().expired(line.session()) : failure);
     }
     leaveLine();
     if (state != State.TAKING) {
@@ -418,10 +420,10 @@ final class Takers<T> implements TakerLine.Listener {
   /** Another session follows one that was lost, but none follows one that was closed. */
   private void failed(Session session, Throwable failure) {
     if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
-      session.leaseIsGone();
+      SessionAccess.get().leaseIsGone(session);
     }
     if (!(session.state() instanceof LeaseState.Lost)) {
-      failCallers(session.state().isFinal() ? session.expired() : failure);
+      failCallers(session.state().isFinal() ? SessionAccess.get().expired(session) : failure);
     }
   }
 

@@ -20,6 +20,7 @@ import io.cornerstone.recipes.internal.work.PutTracer;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -113,7 +114,6 @@ public final class WorkQueue<T> implements AutoCloseable {
    *     again
    * @param name what the processes agree on; not empty
    */
-  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   public WorkQueue(SessionKeeper sessions, String name, Codec<T> codec, QueueOptions options) {
     this.sessions = requireNonNull(sessions, "sessions");
     this.spec =
@@ -124,7 +124,8 @@ public final class WorkQueue<T> implements AutoCloseable {
             JobClock.of(sessions.client()));
     this.states = SharedStates.of(sessions);
     this.tracer = PutTracer.of(sessions);
-    this.transactions = sessions.attachment(CallerTransactions.class, CallerTransactions::new);
+    this.transactions =
+        SessionAccess.get().attachment(sessions, CallerTransactions.class, CallerTransactions::new);
     this.producer =
         states.handle(new Object(), () -> new Producer(sessions, spec), Producer::close);
     this.takers =

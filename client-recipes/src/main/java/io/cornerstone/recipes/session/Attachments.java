@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** See {@link Session#attachment}. Thread-safe. */
+/** The objects that recipes attach to a session or its keeper, one of each class. Thread-safe. */
 final class Attachments {
   private final Map<Class<?>, Object> byType = new ConcurrentHashMap<>();
 

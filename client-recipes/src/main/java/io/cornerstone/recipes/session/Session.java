@@ -23,13 +23,13 @@ import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +60,10 @@ public final class Session implements AutoCloseable {
 
   /** A resumed session starts its key suffixes at the revision of the store, times 2^20. */
   private static final int SUFFIXES_PER_REVISION_LOG = 20;
+
+  static {
+    SessionAccess.register(new SessionInternals());
+  }
 
   private final AtomicBoolean isClosed = new AtomicBoolean(); // Or detached, by the user.
   private final AtomicReference<@Nullable LeaseState> finalState = new AtomicReference<>();
@@ -359,80 +363,20 @@ public final class Session implements AutoCloseable {
     return endListeners.size();
   }
 
-  /**
-   * The object of a class that is attached to this session, or else to its {@link SessionKeeper}.
-   *
-   * @param initial makes the object for this session if there is none. If several threads make one
-   *     at the same time, they all get the same.
-   * @deprecated Only meant for the recipes. Nothing replaces it.
-   */
-  @Deprecated
-  public <T> T attachment(Class<T> type, Supplier<? extends T> initial) {
-    return attachments.get(type, initial);
+  Attachments attachments() {
+    return attachments;
   }
 
-  /**
-   * Returns a unique key suffix: the lease id in hexadecimal, as in etcd's own recipes, and a
-   * number. Return it with {@link #returnSuffix} once its key is deleted.
-   *
-   * <p>Suffixes are reused because deleted keys slow down range reads until the next compaction.
-   *
-   * @deprecated Only meant for the recipes. Name keys of your own after {@link #leaseId}.
-   */
-  @Deprecated
-  public String takeSuffix() {
-    return suffixes.take();
+  Suffixes suffixes() {
+    return suffixes;
   }
 
-  /**
-   * @deprecated Only meant for the recipes. Name keys of your own after {@link #leaseId}. Unlike
-   *     {@link #takeSuffix}, this method never returns a suffix that was used before.
-   */
-  @Deprecated
-  public String uniqueSuffix() {
-    return suffixes.takeUnused();
-  }
-
-  /**
-   * Makes a suffix available again. Call it once per {@link #takeSuffix}, and only if no pending
-   * request can still change the key.
-   *
-   * @deprecated Only meant for the recipes. Name keys of your own after {@link #leaseId}.
-   */
-  @Deprecated
-  public void returnSuffix(String suffix) {
-    suffixes.giveBack(suffix);
-  }
-
-  /**
-   * Whether a key with this suffix belongs to the previous process of a resumed session.
-   *
-   * @deprecated Only meant for the recipes. Use {@link io.cornerstone.recipes.lock.Mutex#resume}.
-   */
-  @Deprecated
-  public boolean isInherited(String suffix) {
-    return suffixes.isInherited(suffix);
-  }
-
-  /**
-   * Ends the session. For recipes whose request was refused because the lease does not exist.
-   *
-   * @deprecated Only meant for the recipes. Nothing replaces it, since the session notices the loss
-   *     with its next renewal.
-   */
-  @Deprecated
-  public void leaseIsGone() {
+  void leaseIsGone() {
     ended(new LeaseState.Lost(LeaseState.LostCause.GONE_AT_SERVER));
     keepAlive.close();
   }
 
-  /**
-   * Creates the exception for operations that need this session after it has ended.
-   *
-   * @deprecated Only meant for the recipes. Use {@link #state} and {@link #lossDetail}.
-   */
-  @Deprecated
-  public SessionExpiredException expired() {
+  SessionExpiredException expired() {
     String detail = lossDetail().map(reason -> ": " + reason).orElse("");
     return new SessionExpiredException("session " + leaseId() + " is over: " + state() + detail);
   }

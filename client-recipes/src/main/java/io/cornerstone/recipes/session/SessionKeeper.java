@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -199,14 +198,8 @@ public final class SessionKeeper implements AutoCloseable {
     return endListeners.add(ended -> listener.run());
   }
 
-  /**
-   * As {@link Session#attachment}, for an object that all sessions of this keeper inherit.
-   *
-   * @deprecated Only meant for the recipes. Nothing replaces it.
-   */
-  @Deprecated
-  public <T> T attachment(Class<T> type, Supplier<? extends T> initial) {
-    return attachments.get(type, initial);
+  Attachments attachments() {
+    return attachments;
   }
 
   private void open() {

@@ -24,11 +24,7 @@ final class Suffixes {
 
   /** Reuses the suffix that was returned last: deleted keys slow down reads until a compaction. */
   synchronized String take() {
-    return free.isEmpty() ? takeUnused() : free.pop();
-  }
-
-  synchronized String takeUnused() {
-    return lease.hex() + "-" + next++;
+    return free.isEmpty() ? lease.hex() + "-" + next++ : free.pop();
   }
 
   /** Call it once no pending request can still change the key. */

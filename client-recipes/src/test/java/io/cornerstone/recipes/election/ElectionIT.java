@@ -15,6 +15,7 @@ import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import io.cornerstone.testkit.junit.WithCluster;
 import io.cornerstone.testkit.namespace.TestNamespace;
 import java.time.Duration;
@@ -127,7 +128,7 @@ class ElectionIT {
             "commit",
             () -> {
               direct.leases().revoke(lost.leaseId()).join();
-              lost.leaseIsGone();
+              SessionAccess.get().leaseIsGone(lost);
               elected.orTimeout(30, SECONDS).join(); // With the next session.
             });
 

@@ -10,16 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplayTest {
   private static final QueueOptions ONCE = QueueOptions.DEFAULT.withDeliveriesMax(1);
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  @SuppressWarnings("deprecation")
-  void besideAFailingWorkerEachLetterIsReplayedOnce(boolean isDeprecatedCall) {
+  @Test
+  void besideAFailingWorkerEachLetterIsReplayedOnce() {
     QueueRig.run(
         ONCE,
         rig -> {
@@ -38,8 +34,7 @@ class ReplayTest {
                   });
           CompletableFuture<Void> firstBatch = rig.tapped.holdNextAnswer("commit");
           DeadLetters<String> dead = rig.queue.deadLetters();
-          CompletableFuture<?> replay =
-              isDeprecatedCall ? dead.replayAll() : dead.replayFirst(Long.MAX_VALUE);
+          CompletableFuture<?> replay = dead.replayFirst(Long.MAX_VALUE);
           rig.settle();
           assertThat(runs).hasSize(ItemStateChange.BATCH_MAX);
           firstBatch.complete(null);

@@ -188,11 +188,10 @@ public final class RecipesPeer implements Peer {
   }
 
   @Override
-  @SuppressWarnings("deprecation") // The releases have nothing else.
   public List<String> replayDead(String queue) {
     DeadLetters<String> dead = queue(queue).deadLetters();
     List<String> payloads = get(dead.first(10)).stream().map(DeadLetter::payload).toList();
-    get(dead.replayAll());
+    get(dead.replayFirst(Long.MAX_VALUE));
     return payloads;
   }
 

@@ -7,6 +7,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class SessionIT {
     shortLived.lost().get(10, SECONDS);
     assertThat(shortLived.ended().get(10, SECONDS)).isInstanceOf(LeaseState.Lost.class);
     assertThat(shortLived.isAlive()).isFalse();
-    assertThat(shortLived.expired()).hasMessageContaining("is over");
+    assertThat(SessionAccess.get().expired(shortLived)).hasMessageContaining("is over");
     shortLived.close();
 
     assertThat(session.lost()).isNotDone();
@@ -40,12 +41,12 @@ class SessionIT {
   @Test
   void aSuffixHasOneUserAtATime(Client client) {
     try (Session session = Session.open(client, Duration.ofSeconds(5)).join()) {
-      String first = session.takeSuffix();
+      String first = SessionAccess.get().takeSuffix(session);
       assertThat(first).isEqualTo(session.leaseId().hex() + "-0");
-      assertThat(session.takeSuffix()).isNotEqualTo(first);
-      session.returnSuffix(first);
-      assertThat(session.takeSuffix()).isEqualTo(first);
-      assertThat(session.takeSuffix()).isNotEqualTo(first);
+      assertThat(SessionAccess.get().takeSuffix(session)).isNotEqualTo(first);
+      SessionAccess.get().returnSuffix(session, first);
+      assertThat(SessionAccess.get().takeSuffix(session)).isEqualTo(first);
+      assertThat(SessionAccess.get().takeSuffix(session)).isNotEqualTo(first);
     }
   }
 }

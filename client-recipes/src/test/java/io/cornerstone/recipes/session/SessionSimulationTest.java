@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedProcess;
 import io.cornerstone.testkit.simulation.Simulation;
@@ -47,18 +48,21 @@ class SessionSimulationTest {
           Client client = world.cluster(1).newClient();
           SessionKeeper keeper = SessionKeeper.start(client, TTL);
           world.advance(TTL.multipliedBy(3));
-          assertThat(keeper.attachment(Integer.class, () -> 1)).isOne();
+          assertThat(SessionAccess.get().attachment(keeper, Integer.class, () -> 1)).isOne();
           Session first = keeper.current().orElseThrow();
-          assertThat(first.attachment(String.class, () -> "first")).isEqualTo("first");
+          assertThat(SessionAccess.get().attachment(first, String.class, () -> "first"))
+              .isEqualTo("first");
 
           world.await(client.leases().revoke(first.leaseId()));
           world.advance(TTL.multipliedBy(3));
 
           Session second = keeper.current().orElseThrow();
           assertThat(second).isNotSameAs(first);
-          assertThat(second.attachment(Integer.class, () -> 2)).isOne();
-          assertThat(second.attachment(String.class, () -> "second")).isEqualTo("second");
-          assertThat(second.attachment(String.class, () -> "again")).isEqualTo("second");
+          assertThat(SessionAccess.get().attachment(second, Integer.class, () -> 2)).isOne();
+          assertThat(SessionAccess.get().attachment(second, String.class, () -> "second"))
+              .isEqualTo("second");
+          assertThat(SessionAccess.get().attachment(second, String.class, () -> "again"))
+              .isEqualTo("second");
         });
   }
 

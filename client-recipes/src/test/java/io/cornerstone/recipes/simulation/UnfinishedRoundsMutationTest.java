@@ -23,7 +23,7 @@ class UnfinishedRoundsMutationTest extends PlantedBugs {
             new Mutation(
                 "rounds: a wait goes on through a restore",
                 ROUNDS,
-                "gone.completeExceptionally(session.expired())",
+                "gone.completeExceptionally(SessionAccess.get().expired(session))",
                 "{}"),
             new Mutation(
                 "rounds: an entry pauses for a second",

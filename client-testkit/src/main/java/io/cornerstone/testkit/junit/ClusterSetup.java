@@ -4,7 +4,6 @@ import io.cornerstone.testkit.cluster.Backend;
 import io.cornerstone.testkit.cluster.Capability;
 import io.cornerstone.testkit.cluster.TestClusterConfig;
 import java.lang.reflect.AnnotatedElement;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +30,7 @@ record ClusterSetup(Isolation isolation, TestClusterConfig config, Set<Capabilit
 
   static ClusterSetup of(WithCluster annotation) {
     TestClusterConfig config =
-        TestClusterConfig.DEFAULT.withMembers(annotation.members()).withFlags(flags(annotation));
+        TestClusterConfig.DEFAULT.withMembers(annotation.members()).withFlags(annotation.flags());
     config = annotation.clientPort() == 0 ? config : config.withClientPort(annotation.clientPort());
     config = annotation.tls() ? config.withTls() : config;
     config = annotation.accessControl() ? config.withAccessControl() : config;
@@ -41,27 +40,6 @@ record ClusterSetup(Isolation isolation, TestClusterConfig config, Set<Capabilit
             ? config
             : config.withBackend(Backend.parse(annotation.backend())),
         Set.copyOf(List.of(annotation.needs())));
-  }
-
-  /** Returns the flags that the deprecated elements stand for, followed by the given ones. */
-  @SuppressWarnings("deprecation")
-  private static String[] flags(WithCluster annotation) {
-    List<String> flags = new ArrayList<>();
-    if (annotation.snapshotCount() > 0) {
-      flags.add("--snapshot-count=" + annotation.snapshotCount());
-    }
-    if (annotation.snapshotCatchUpEntries() >= 0) {
-      // The flag takes 0 for the default, so 1 is the least that it can ask for.
-      flags.add("--snapshot-catchup-entries=" + Math.max(1, annotation.snapshotCatchUpEntries()));
-    }
-    if (annotation.heartbeatMillis() > 0) {
-      flags.add("--heartbeat-interval=" + annotation.heartbeatMillis());
-    }
-    if (annotation.electionMillis() > 0) {
-      flags.add("--election-timeout=" + annotation.electionMillis());
-    }
-    flags.addAll(List.of(annotation.flags()));
-    return flags.toArray(String[]::new);
   }
 
   /** Returns the reason to skip the test; empty if it must run. */

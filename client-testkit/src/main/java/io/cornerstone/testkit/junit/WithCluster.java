@@ -119,28 +119,4 @@ public @interface WithCluster {
    * Capability#LINKS} also provides the proxies for faults of links.
    */
   Capability[] needs() default {};
-
-  /**
-   * @deprecated Use {@link #flags} with {@code --snapshot-count}.
-   */
-  @Deprecated
-  long snapshotCount() default 0;
-
-  /**
-   * @deprecated Use {@link #flags} with {@code --snapshot-catchup-entries}.
-   */
-  @Deprecated
-  long snapshotCatchUpEntries() default -1;
-
-  /**
-   * @deprecated Use {@link #flags} with {@code --heartbeat-interval}.
-   */
-  @Deprecated
-  long heartbeatMillis() default 0;
-
-  /**
-   * @deprecated Use {@link #flags} with {@code --election-timeout}.
-   */
-  @Deprecated
-  long electionMillis() default 0;
 }

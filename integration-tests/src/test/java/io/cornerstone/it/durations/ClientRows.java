@@ -20,7 +20,6 @@ import io.cornerstone.client.lease.KeepAliveResult;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.TimeToLiveResult;
 import io.cornerstone.client.lock.LockService;
-import io.cornerstone.client.stm.Isolation;
 import io.cornerstone.client.stm.Stm;
 import io.cornerstone.client.stm.StmOptions;
 import io.cornerstone.client.stm.StmResult;
@@ -36,7 +35,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 
 /** The rows of {@link LargestDurationsIT} for the client. */
-@SuppressWarnings("deprecation") // Deprecated methods need rows too.
 record ClientRows(Rows rows) {
   void add() {
     addConfig();
@@ -154,14 +152,8 @@ record ClientRows(Rows rows) {
 
   private void addPauses() {
     backsOff("StmOptions.withBackoff(Duration, Duration)", StmOptions.DEFAULT::withBackoff);
-    backsOff("StmOptions.withPauses(Duration, Duration)", StmOptions.DEFAULT::withPauses);
-    backsOff(
-        "StmOptions(Isolation, int, Duration, Duration)",
-        (first, max) -> new StmOptions(Isolation.SERIALIZABLE_SNAPSHOT, 2, first, max));
     pausesRead(
         "RevisionGuard.withRetries(int, Duration)", (guard, time) -> guard.withRetries(2, time));
-    pausesRead(
-        "RevisionGuard.withPatience(int, Duration)", (guard, time) -> guard.withPatience(2, time));
   }
 
   private void outlastsOutage(

@@ -27,6 +27,7 @@ import io.cornerstone.recipes.internal.work.PutTracer;
 import io.cornerstone.recipes.internal.work.Runner;
 import io.cornerstone.recipes.internal.work.RunningWork;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,8 +49,11 @@ public record Context(
     PutTracer.attach(sessions, options.interceptor());
     RunningWork work = workOf(sessions);
     Lifecycle lifecycle =
-        sessions.attachment(
-            Lifecycle.class, () -> new Lifecycle(sessions, work, options.closeTimeout()));
+        SessionAccess.get()
+            .attachment(
+                sessions,
+                Lifecycle.class,
+                () -> new Lifecycle(sessions, work, options.closeTimeout()));
     CommitSender sender = senderOf(sessions);
     lifecycle.add(Lifecycle.Phase.FLUSH, sender::drained);
     lifecycle.add(Lifecycle.Phase.RELEASE, sender::close);
@@ -95,7 +99,6 @@ public record Context(
     return options;
   }
 
-  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   private static SessionKeeper startSessions(Client client, CoordinatorOptions options) {
     SessionKeeper sessions = SessionKeeper.start(client, options.sessionTtl());
     String name = ThisProcess.instanceName(client, options.instanceName());
@@ -103,21 +106,25 @@ public record Context(
         options.hasSelfDescription()
             ? Optional.of(ThisProcess.identity(client, options.applicationName().orElse(""), name))
             : Optional.empty();
-    var unused = sessions.attachment(Describer.class, () -> new Describer(name, identity));
+    var unused =
+        SessionAccess.get()
+            .attachment(sessions, Describer.class, () -> new Describer(name, identity));
     var unusedLimits = PermitLimits.of(sessions);
     if (options.stopMargin().isPresent()) {
-      sessions.attachment(StopMargin.class, () -> new StopMargin(options.stopMargin().get()));
+      SessionAccess.get()
+          .attachment(sessions, StopMargin.class, () -> new StopMargin(options.stopMargin().get()));
     }
     return sessions;
   }
 
   static RunningWork workOf(SessionKeeper sessions) {
-    return sessions.attachment(RunningWork.class, () -> new RunningWork(sessions.client()));
+    return SessionAccess.get()
+        .attachment(sessions, RunningWork.class, () -> new RunningWork(sessions.client()));
   }
 
-  @SuppressWarnings("deprecation")
   private static CommitSender senderOf(SessionKeeper sessions) {
-    return sessions.attachment(CommitSender.class, () -> new CommitSender(sessions.client()));
+    return SessionAccess.get()
+        .attachment(sessions, CommitSender.class, () -> new CommitSender(sessions.client()));
   }
 
   public RunningWork work() {
@@ -136,14 +143,13 @@ public record Context(
     return PermitLimits.of(sessions);
   }
 
-  @SuppressWarnings("deprecation")
   public CallerTransactions transactions() {
-    return sessions.attachment(CallerTransactions.class, CallerTransactions::new);
+    return SessionAccess.get()
+        .attachment(sessions, CallerTransactions.class, CallerTransactions::new);
   }
 
-  @SuppressWarnings("deprecation")
   ThreadHabits habits() {
-    return sessions.attachment(ThreadHabits.class, ThreadHabits::new);
+    return SessionAccess.get().attachment(sessions, ThreadHabits.class, ThreadHabits::new);
   }
 
   /** Sends a write after the commit of the caller's transaction; see {@link DeferredWrite}. */

@@ -10,6 +10,7 @@ import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.internal.work.RunningWork;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -127,13 +128,14 @@ public final class Lifecycle {
   }
 
   /** Returns the life cycle of the coordinator that has these sessions. */
-  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   public static Lifecycle of(SessionKeeper sessions) {
-    return sessions.attachment(
-        Lifecycle.class,
-        () -> {
-          throw new IllegalArgumentException("these are not the sessions of a coordinator");
-        });
+    return SessionAccess.get()
+        .attachment(
+            sessions,
+            Lifecycle.class,
+            () -> {
+              throw new IllegalArgumentException("these are not the sessions of a coordinator");
+            });
   }
 
   public Duration closeTimeout() {

@@ -6,6 +6,7 @@ import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.OpeningFailure;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,9 +32,9 @@ public final class NoSession {
    * Returns a colon and the cause; an empty text if nothing has failed yet. The endpoints come
    * first, since an attempt to open a session reports them only after its call timeout.
    */
-  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   static String cause(SessionKeeper sessions) throws InterruptedException {
-    OpeningFailure opening = sessions.attachment(OpeningFailure.class, OpeningFailure::new);
+    OpeningFailure opening =
+        SessionAccess.get().attachment(sessions, OpeningFailure.class, OpeningFailure::new);
     return ofEndpoints(sessions.client())
         .or(() -> opening.get().map(Throwable::getMessage))
         .map(cause -> ": " + cause)

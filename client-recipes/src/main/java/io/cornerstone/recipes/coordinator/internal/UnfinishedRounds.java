@@ -4,6 +4,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.internal.barrier.Stragglers;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,11 +25,10 @@ public final class UnfinishedRounds {
     this.context = context;
   }
 
-  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   public static UnfinishedRounds of(Context context) {
-    return context
-        .sessions()
-        .attachment(UnfinishedRounds.class, () -> new UnfinishedRounds(context));
+    return SessionAccess.get()
+        .attachment(
+            context.sessions(), UnfinishedRounds.class, () -> new UnfinishedRounds(context));
   }
 
   /** Remembers a round until its stragglers have left, also if the name is never used again. */
@@ -63,7 +63,8 @@ public final class UnfinishedRounds {
       return;
     }
     CompletableFuture<Void> gone = Stragglers.ofEarlierRound(context.client(), name, markedAt);
-    Registration loss = session.onEnded(last -> gone.completeExceptionally(session.expired()));
+    Registration loss =
+        session.onEnded(last -> gone.completeExceptionally(SessionAccess.get().expired(session)));
     try (loss) {
       context.waits().await(gone, deadline);
     }

@@ -14,6 +14,7 @@ import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -139,7 +140,7 @@ public final class Round {
   }
 
   private void sessionEnded() {
-    entered.completeExceptionally(session.expired());
+    entered.completeExceptionally(SessionAccess.get().expired(session));
     steps.execute(
         () -> {
           if (!mustLeave) { // The user need not leave after the loss.
@@ -245,7 +246,7 @@ public final class Round {
             client, () -> client.leases().timeToLive(session.leaseId()), e -> isUnwanted()),
         lease -> {
           if (lease.remaining().isEmpty()) {
-            steps.deliver(session::leaseIsGone);
+            steps.deliver(() -> SessionAccess.get().leaseIsGone(session));
           } else {
             String message = "the key of this member was deleted while it entered double barrier ";
             withdraw(new HoldLostException(message + name, false));
@@ -270,7 +271,7 @@ public final class Round {
 
   /** The end of the session also ends the attempts of a request, whose failure is not the cause. */
   private void failEntry(Throwable failure) {
-    Throwable cause = session.state().isFinal() ? session.expired() : failure;
+    Throwable cause = session.state().isFinal() ? SessionAccess.get().expired(session) : failure;
     steps.deliver(() -> entered.completeExceptionally(cause));
   }
 

@@ -15,6 +15,7 @@ import io.cornerstone.recipes.internal.meters.Meters;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -161,7 +162,8 @@ final class Contender<T> {
 
   private void begin() {
     for (Session session : sessions) {
-      listeners.add(session.onEnded(last -> steps.execute(() -> fail(session.expired()))));
+      listeners.add(
+          session.onEnded(last -> steps.execute(() -> fail(SessionAccess.get().expired(session)))));
     }
     if (whenBlocked == null) {
       if (queues.currentRule().canChange()) {
@@ -360,7 +362,7 @@ final class Contender<T> {
     Optional<Session> ended = endedSession();
     if (ended.isPresent()) {
       removeKeys();
-      deliverFailure(ended.get().expired());
+      deliverFailure(SessionAccess.get().expired(ended.get()));
       return;
     }
     moveTo(State.DONE);
@@ -391,7 +393,8 @@ final class Contender<T> {
   }
 
   private void deliverFailure(Throwable failure) {
-    Throwable reported = endedSession().<Throwable>map(Session::expired).orElse(failure);
+    Throwable reported =
+        endedSession().<Throwable>map(SessionAccess.get()::expired).orElse(failure);
     steps.deliver(() -> result.completeExceptionally(reported));
   }
 

@@ -24,6 +24,7 @@ import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.shared.Describer;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,17 +75,27 @@ public final class ContenderKey {
 
   /** A place whose key, {@code prefix} and a suffix of the session, does not exist yet. */
   public ContenderKey(Session session, Bytes prefix, Bytes value) {
-    this(session, prefix, session.takeSuffix(), value, Optional.empty());
+    this(session, prefix, SessionAccess.get().takeSuffix(session), value, Optional.empty());
   }
 
   /** The place that stands for a request in its recipe: it has a note, and observers hear of it. */
   public ContenderKey(Session session, QueueRule rule) {
-    this(session, rule.ownPrefix(), session.takeSuffix(), rule.value(), rule.subject());
+    this(
+        session,
+        rule.ownPrefix(),
+        SessionAccess.get().takeSuffix(session),
+        rule.value(),
+        rule.subject());
   }
 
   /** A place with an empty value and a note. */
   public ContenderKey(Session session, Bytes prefix, Subject subject) {
-    this(session, prefix, session.takeSuffix(), Bytes.EMPTY, Optional.of(subject));
+    this(
+        session,
+        prefix,
+        SessionAccess.get().takeSuffix(session),
+        Bytes.EMPTY,
+        Optional.of(subject));
   }
 
   private ContenderKey(
@@ -136,7 +147,7 @@ public final class ContenderKey {
   boolean isOfSameProcess(KeyValue other) {
     String name = other.key().utf8();
     return other.lease().equals(session.leaseId())
-        && !session.isInherited(name.substring(name.lastIndexOf('/') + 1));
+        && !SessionAccess.get().isInherited(session, name.substring(name.lastIndexOf('/') + 1));
   }
 
   /**
@@ -275,7 +286,7 @@ public final class ContenderKey {
     List<Session> sessions = sessionsOf(keys);
     Optional<Session> over = firstEnded(sessions);
     if (over.isPresent()) {
-      return ParkingFuture.failedFuture(over.get().expired());
+      return ParkingFuture.failedFuture(SessionAccess.get().expired(over.get()));
     }
     return Retry.outcome(keys.get(0).client, () -> completeOn(answers, entry.commit()), shouldAbort)
         .thenCompose(
@@ -316,7 +327,7 @@ public final class ContenderKey {
   /** The refusal of a transaction does not say which of its leases is gone. */
   private static CompletableFuture<Void> endSessionsWithoutLease(List<Session> sessions) {
     if (sessions.size() == 1) {
-      sessions.get(0).leaseIsGone();
+      SessionAccess.get().leaseIsGone(sessions.get(0));
       return ParkingFuture.completedFuture(null);
     }
     return ParkingFuture.allOf(
@@ -331,7 +342,7 @@ public final class ContenderKey {
         .handle(
             (renewed, failure) -> {
               if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
-                session.leaseIsGone();
+                SessionAccess.get().leaseIsGone(session);
               }
               return null;
             });
@@ -471,7 +482,7 @@ public final class ContenderKey {
     state = State.REMOVED;
     if (ownsSuffix && !isPutInDoubt && !isDeleteInDoubt) {
       ownsSuffix = false;
-      session.returnSuffix(suffix);
+      SessionAccess.get().returnSuffix(session, suffix);
     }
     steps.deliver(() -> removed.complete(hasExisted));
   }

@@ -29,6 +29,7 @@ import io.cornerstone.recipes.internal.watch.OwnWrites;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionExpiredException;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,9 +111,8 @@ public final class KeptKey implements AutoCloseable {
   }
 
   /** Reports the writes of the instances of services that are registered with this keeper. */
-  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   public static OwnWrites ownWritesOf(SessionKeeper sessions) {
-    return sessions.attachment(OwnWrites.class, OwnWrites::new);
+    return SessionAccess.get().attachment(sessions, OwnWrites.class, OwnWrites::new);
   }
 
   private boolean isInstance() {
@@ -257,7 +257,7 @@ public final class KeptKey implements AutoCloseable {
 
     Incarnation(Session session) {
       this.session = session;
-      this.suffix = isPrefix ? session.takeSuffix() : "";
+      this.suffix = isPrefix ? SessionAccess.get().takeSuffix(session) : "";
       this.key = name.concat(Bytes.of(suffix));
       this.note = subject.flatMap(recipe -> Describer.of(session).draft(session, recipe, suffix));
     }
@@ -380,7 +380,7 @@ public final class KeptKey implements AutoCloseable {
 
     private void failed(Throwable failure, int covered) {
       if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
-        session.leaseIsGone();
+        SessionAccess.get().leaseIsGone(session);
       }
       if (stopped.isDone()) {
         remove();
@@ -457,7 +457,7 @@ public final class KeptKey implements AutoCloseable {
 
     private void deleted() {
       if (isPrefix && !isInDoubt) {
-        session.returnSuffix(suffix);
+        SessionAccess.get().returnSuffix(session, suffix);
       }
       finish(removed, null);
     }

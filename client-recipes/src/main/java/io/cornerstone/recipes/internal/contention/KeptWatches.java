@@ -14,6 +14,7 @@ import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.watch.KeyWatch;
 import io.cornerstone.recipes.internal.watch.WatchRetry;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -95,8 +96,9 @@ final class KeptWatches {
   }
 
   static KeptWatches of(Session session) {
-    return session.attachment(
-        KeptWatches.class, () -> new KeptWatches(Environment.of(session.client())));
+    return SessionAccess.get()
+        .attachment(
+            session, KeptWatches.class, () -> new KeptWatches(Environment.of(session.client())));
   }
 
   /**

@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,15 +24,13 @@ public final class PermitLimits {
   private PermitLimits() {}
 
   /** The first call must come before any use of the keeper's sessions, so that they inherit it. */
-  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   public static PermitLimits of(SessionKeeper sessions) {
-    return sessions.attachment(PermitLimits.class, PermitLimits::new);
+    return SessionAccess.get().attachment(sessions, PermitLimits.class, PermitLimits::new);
   }
 
   /** For a session without a coordinator, the result stays empty. */
-  @SuppressWarnings("deprecation")
   public static PermitLimits of(Session session) {
-    return session.attachment(PermitLimits.class, PermitLimits::new);
+    return SessionAccess.get().attachment(session, PermitLimits.class, PermitLimits::new);
   }
 
   public boolean isSet(String name) {

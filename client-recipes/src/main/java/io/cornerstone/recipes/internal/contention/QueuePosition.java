@@ -21,6 +21,7 @@ import io.cornerstone.recipes.internal.plumbing.Once;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.watch.KeyWatch;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -287,8 +288,8 @@ final class QueuePosition {
   }
 
   private boolean isFirstWarning(String subject) {
-    return own.session()
-        .attachment(Warned.class, () -> new Warned(new Once(100)))
+    return SessionAccess.get()
+        .attachment(own.session(), Warned.class, () -> new Warned(new Once(100)))
         .subjects()
         .isFirst(subject);
   }

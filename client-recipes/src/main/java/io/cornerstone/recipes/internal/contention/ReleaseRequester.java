@@ -20,6 +20,7 @@ import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -96,7 +97,8 @@ final class ReleaseRequester {
     this.requestKey = ReleaseRequests.requestKey(holder.key());
     this.markerKey = ReleaseRequests.markerKey(holder.key());
     this.attached = PutOptions.DEFAULT.withLease(session.leaseId());
-    this.lastWriters = session.attachment(LastWriters.class, LastWriters::new).byKey;
+    this.lastWriters =
+        SessionAccess.get().attachment(session, LastWriters.class, LastWriters::new).byKey;
     this.steps = new SerialExecutor(Environment.of(client));
   }
 
@@ -106,7 +108,8 @@ final class ReleaseRequester {
   }
 
   private void ask() {
-    sessionEnd.put(session.onEnded(last -> steps.execute(() -> fail(session.expired()))));
+    sessionEnd.put(
+        session.onEnded(last -> steps.execute(() -> fail(SessionAccess.get().expired(session)))));
     CompletableFuture<Void> gone =
         RangeFollower.await(
             client,

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 
 /**
@@ -9,8 +10,9 @@ import java.time.Duration;
  * @param time zero if only the {@linkplain HeldWork#marginFor margin of each hold} applies
  */
 public record StopMargin(Duration time) {
-  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   static Duration of(Session session) {
-    return session.attachment(StopMargin.class, () -> new StopMargin(Duration.ZERO)).time();
+    return SessionAccess.get()
+        .attachment(session, StopMargin.class, () -> new StopMargin(Duration.ZERO))
+        .time();
   }
 }

@@ -16,8 +16,8 @@
  *   <li>{@code Deadline}, {@code Blocking}, {@code Timeouts}: wait on the environment's clock.
  *   <li>{@code SharedStates}: one state for each name, closed after an idle time and opened again
  *       at the next use.
- *   <li>{@code Session.attachment}: state that recipes share for as long as a session or its keeper
- *       lives, such as {@code SharedStates} and the {@code Describer} of notes.
+ *   <li>{@code SessionAccess.attachment}: state that recipes share for as long as a session or its
+ *       keeper lives, such as {@code SharedStates} and the {@code Describer} of notes.
  *   <li>{@code RangeFollower}, {@code KeyWatch}: keep a copy of a range, or wait for one change of
  *       a key, across compactions and restores.
  *   <li>{@code FairGate}: the line for a limited resource within a process: a thread lock, or the

@@ -11,6 +11,7 @@ import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.Subject;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -43,11 +44,14 @@ public final class Describer {
 
   /** The describer that a coordinator has attached, or one that writes no notes. */
   public static Describer of(Session session) {
-    return session.attachment(
-        Describer.class,
-        () ->
-            new Describer(
-                ThisProcess.instanceName(session.client(), ThisProcess.name()), Optional.empty()));
+    return SessionAccess.get()
+        .attachment(
+            session,
+            Describer.class,
+            () ->
+                new Describer(
+                    ThisProcess.instanceName(session.client(), ThisProcess.name()),
+                    Optional.empty()));
   }
 
   public String instanceName() {

@@ -6,6 +6,7 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -70,13 +71,15 @@ public final class SharedStates {
 
   /** The states of all recipes on a keeper. */
   public static SharedStates of(SessionKeeper sessions) {
-    return sessions.attachment(
-        SharedStates.class,
-        () -> {
-          SharedStates states = new SharedStates(Environment.of(sessions.client()));
-          Registration unused = sessions.onEnded(states::stopTimers);
-          return states;
-        });
+    return SessionAccess.get()
+        .attachment(
+            sessions,
+            SharedStates.class,
+            () -> {
+              SharedStates states = new SharedStates(Environment.of(sessions.client()));
+              Registration unused = sessions.onEnded(states::stopTimers);
+              return states;
+            });
   }
 
   /**

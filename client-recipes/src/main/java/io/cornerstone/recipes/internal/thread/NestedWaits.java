@@ -12,6 +12,7 @@ import io.cornerstone.recipes.internal.layout.WaitNote;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.thread.ThreadHabits.Tracker;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,9 +47,9 @@ public final class NestedWaits {
     this.session = session;
   }
 
-  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   public static NestedWaits of(Session session) {
-    return session.attachment(NestedWaits.class, () -> new NestedWaits(session));
+    return SessionAccess.get()
+        .attachment(session, NestedWaits.class, () -> new NestedWaits(session));
   }
 
   /** Reports that the calling thread holds locks, until any thread closes the result. */

@@ -5,6 +5,7 @@ import io.cornerstone.recipes.WorkInterceptor;
 import io.cornerstone.recipes.internal.layout.TraceParent;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -21,16 +22,16 @@ public final class PutTracer {
   }
 
   /** Attaches a tracer. This call must come before the first queue is opened on these sessions. */
-  @SuppressWarnings("deprecation") // Attachments are meant for the recipes.
   public static void attach(SessionKeeper sessions, WorkInterceptor interceptor) {
-    var unused = sessions.attachment(PutTracer.class, () -> new PutTracer(interceptor));
+    var unused =
+        SessionAccess.get().attachment(sessions, PutTracer.class, () -> new PutTracer(interceptor));
   }
 
   /** Returns the tracer that a coordinator has attached, or one that traces nothing. */
-  @SuppressWarnings("deprecation")
   public static PutTracer of(SessionKeeper sessions) {
-    return sessions.attachment(
-        PutTracer.class, () -> new PutTracer(WorkInterceptor.Invocation::proceed));
+    return SessionAccess.get()
+        .attachment(
+            sessions, PutTracer.class, () -> new PutTracer(WorkInterceptor.Invocation::proceed));
   }
 
   /**

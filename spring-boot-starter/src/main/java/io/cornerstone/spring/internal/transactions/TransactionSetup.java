@@ -5,6 +5,7 @@ import io.cornerstone.recipes.internal.commit.CallerTransactions;
 import io.cornerstone.recipes.internal.commit.CommitSender;
 import io.cornerstone.recipes.internal.commit.DeferredWrite;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -31,16 +32,15 @@ public final class TransactionSetup implements BeanPostProcessor, PriorityOrdere
   }
 
   @Override
-  @SuppressWarnings("deprecation") // Attachments are not meant for applications.
   public Object postProcessAfterInitialization(Object bean, String name) {
     if (bean instanceof Coordinator coordinator) {
       SessionKeeper sessions = coordinator.sessions();
       if (sessions != null) { // A mock has none.
-        sessions
-            .attachment(CommitSender.class, () -> new CommitSender(sessions.client()))
+        SessionAccess.get()
+            .attachment(sessions, CommitSender.class, () -> new CommitSender(sessions.client()))
             .setBufferSize(bufferSize.getAsInt());
-        sessions
-            .attachment(CallerTransactions.class, CallerTransactions::new)
+        SessionAccess.get()
+            .attachment(sessions, CallerTransactions.class, CallerTransactions::new)
             .bind(transactions == null ? new NoTransactions() : transactions);
       }
     } else if (transactions != null) {

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal.limiter;
 import com.google.common.collect.MapMaker;
 import io.cornerstone.recipes.internal.layout.Rate;
 import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.util.Map;
 
 /** The rate of each name in one coordinator, for as long as anything refers to it. Thread-safe. */
@@ -38,8 +39,8 @@ public final class LatestRates {
    * @param first applies if the name is not in use
    */
   public static Entry of(SessionKeeper sessions, String name, Rate first) {
-    return sessions
-        .attachment(LatestRates.class, LatestRates::new)
+    return SessionAccess.get()
+        .attachment(sessions, LatestRates.class, LatestRates::new)
         .byName
         .computeIfAbsent(name, unused -> new Entry(first));
   }

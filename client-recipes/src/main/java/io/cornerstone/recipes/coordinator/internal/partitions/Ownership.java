@@ -13,6 +13,7 @@ import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -222,7 +223,7 @@ final class Ownership {
 
   private void refused(Throwable failure) {
     if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
-      session.leaseIsGone();
+      SessionAccess.get().leaseIsGone(session);
     } else if (!session.state().isFinal() && !Failures.isClientClosed(failure)) {
       LOG.warn(
           "the cluster refuses to move the partitions of {}: {}; trying again",

@@ -14,6 +14,7 @@ import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -165,7 +166,7 @@ final class Declarations {
 
   private void failed(Session used, List<String> names, Throwable failure) {
     if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
-      used.leaseIsGone();
+      SessionAccess.get().leaseIsGone(used);
     }
     if (used.state().isFinal() || Failures.isClientClosed(failure)) {
       resume(); // The next session writes all keys.
