@@ -115,8 +115,7 @@ public final class Schedule {
    * JobOptions#withCatchUp withCatchUp(0)} counts any start before its scheduling as missed.
    *
    * <p>The start is part of the schedule, so it must be the same whenever the application starts.
-   * Take it from your data or from a constant. A timer with this schedule needs a handler of 0.5.0
-   * or later.
+   * Take it from your data or from a constant.
    *
    * @param period positive, in whole milliseconds, and at most 100 years
    * @throws IllegalArgumentException unless the start is in the years 0 to 9999
@@ -190,6 +189,6 @@ public final class Schedule {
   /** Such as {@code 0 2 * * MON-FRI (Europe/Berlin)} or {@code every PT5M}. */
   @Override
   public String toString() {
-    return text; // Stored with the job, and compared as it is by 0.3.0.
+    return text; // Stored with the job.
   }
 }

@@ -110,7 +110,7 @@ public final class ClusterInstance implements AutoCloseable {
 
   /**
    * Returns how many more failures the cluster survives, as its leader has last told this instance.
-   * Makes no call. Empty while the instance has no leader, or the leader runs 0.3.0 or earlier.
+   * Makes no call. Empty while the instance has no leader.
    */
   public Optional<FailureTolerance> failureTolerance() {
     final Map<String, Integer> known = run.tolerance();

@@ -33,7 +33,7 @@ public final class FailureTolerance {
 
   /**
    * Returns how many zones may fail, if those with the most voters fail first. Empty if no voter
-   * has {@linkplain JoinConfig#withZone a zone}, or if the leader runs 0.4.0.
+   * has {@linkplain JoinConfig#withZone a zone}.
    */
   public OptionalInt zones() {
     return zones;

@@ -30,7 +30,7 @@ public record DeadItem(
 
   /** Says in one line why it is a dead letter. */
   public String cause() {
-    String unknown = "unknown: its last consumer ended, gave it back, or is older than 0.3.0";
+    String unknown = "unknown: its last consumer ended, gave it back, or stored no error";
     return failure
         .map(
             last -> {

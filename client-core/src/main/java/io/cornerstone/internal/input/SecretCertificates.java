@@ -91,8 +91,7 @@ public final class SecretCertificates {
 
   /**
    * Returns the certificates that the holder of a derived key accepts: its own, those of the same
-   * secret with other line ends, and those of {@link #accepting}. It still presents its own, which
-   * is all that 0.2.0 accepts.
+   * secret with other line ends, and those of {@link #accepting}. It presents only its own.
    */
   public static List<X509Certificate> trusted(PrivateKeyEntry derived) {
     List<X509Certificate> all = new ArrayList<>();

@@ -46,9 +46,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The number of permits can change in a deployment. Each contender applies its own number to the
  * requests before it, so there are never more holders than the highest number allows, and a process
  * logs the difference once. A request with a higher number can overtake one with a lower number.
- * Releases up to 0.6.0 fail with {@link IllegalStateException} when they find another number. With
- * a session of a coordinator, the number from {@code CoordinatedSemaphore.setPermits} replaces the
- * one that this object was created with.
+ * With a session of a coordinator, the number from {@code CoordinatedSemaphore.setPermits} replaces
+ * the one that this object was created with.
  *
  * <p><b>Tokens.</b> The {@linkplain Hold#fencingToken token} of a permit is its position in the
  * queue: unique, and greater for each later request. It is no fencing token, since holders with

@@ -53,8 +53,8 @@ public final class DeadLetter<T> {
   /**
    * The last failure that was recorded. If the process of the last delivery has died or lost its
    * session, the error says so, and the worker is {@code unknown}; but a single death does not
-   * replace an earlier error. A delivery records none if it ends with {@code nack}, or in a release
-   * before 0.3.0. So the result can be empty, or the failure of an earlier {@linkplain
+   * replace an earlier error. A delivery records none if it ends with {@code nack}, and a stored
+   * letter need not have one. So the result can be empty, or the failure of an earlier {@linkplain
    * ItemFailure#delivery delivery}.
    */
   public Optional<ItemFailure> lastFailure() {

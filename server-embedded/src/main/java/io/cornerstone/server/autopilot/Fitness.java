@@ -2,7 +2,7 @@ package io.cornerstone.server.autopilot;
 
 /** Whether an instance gets its work done on its disk. The order is part of the wire format. */
 public enum Fitness {
-  /** The instance works. An instance before 0.5.0 does not tell, and always counts as fit. */
+  /** The instance works. */
   FIT,
 
   /**

@@ -59,9 +59,9 @@ final class Halt {
   }
 
   /**
-   * Handles an answer to a stopped instance. Its cluster may have gone on after all: the other
-   * voters have missed the stop, or an earlier release has ignored it. If their leader still lists
-   * this member at this address, the member runs again.
+   * Handles an answer to a stopped instance. Its cluster may have gone on after all, if the other
+   * voters have missed the stop. If their leader still lists this member at this address, the
+   * member runs again.
    */
   void answered(Report answer, long sentAt) {
     final Rank rank = answer.rank();

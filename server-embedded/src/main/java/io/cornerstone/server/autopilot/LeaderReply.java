@@ -50,7 +50,7 @@ public record LeaderReply(
     REMOVED,
     /**
      * The cluster has never heard of the instance's member, and no recovery explains that. So the
-     * member belongs to another history, which may be the better one. Added in 0.5.0.
+     * member belongs to another history, which may be the better one.
      */
     STRANGER
   }

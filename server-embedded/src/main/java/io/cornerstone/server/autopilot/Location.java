@@ -3,7 +3,8 @@ package io.cornerstone.server.autopilot;
 /**
  * Says where an instance runs.
  *
- * @param host the machine; empty from an instance before 0.4.0, which counts as alone on its host
+ * @param host the machine; empty if it is unknown, and the instance then counts as alone on its
+ *     host
  * @param zone empty if it has none
  * @param isLoopback whether its peer address is a loopback address, so that the cluster is a trial
  *     on one machine

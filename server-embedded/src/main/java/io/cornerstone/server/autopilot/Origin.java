@@ -7,6 +7,8 @@ package io.cornerstone.server.autopilot;
  * @param snapshot the name of the snapshot file that fills it; empty for none
  */
 public record Origin(long revision, String snapshot) {
-  /** This is an empty store at the first revision, the only origin that 0.2.0 supports. */
+  /**
+   * This is an empty store at the first revision. A stored state without an origin has this one.
+   */
   public static final Origin NONE = new Origin(0, "");
 }

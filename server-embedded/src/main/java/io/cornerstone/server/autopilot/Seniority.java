@@ -161,7 +161,7 @@ final class Seniority {
     if (rank == null || rank.lineage().equals(lineage)) {
       return false;
     }
-    // Data that an earlier release has written has no lineage.
+    // A data directory may have no stored lineage.
     return !lineage.equals(Lineage.UNKNOWN) || rank.lineage().recoveredAt() != 0;
   }
 

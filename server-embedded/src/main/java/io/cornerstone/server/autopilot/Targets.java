@@ -6,7 +6,7 @@ import java.util.List;
  * Says where the clients of an instance reach the voters.
  *
  * @param peerUrls the URLs of the voters that serve clients on the peer port
- * @param clientUrls the client URLs of the other voters, such as those that run 0.3.0
+ * @param clientUrls the client URLs of the other voters
  */
 public record Targets(List<String> peerUrls, List<String> clientUrls) {
   public static final Targets NONE = new Targets(List.of(), List.of());

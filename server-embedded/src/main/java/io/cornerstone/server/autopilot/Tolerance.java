@@ -6,7 +6,7 @@ import java.util.OptionalInt;
  * Says how many more voters may fail before the cluster loses its majority. The numbers of hosts
  * and of zones say the same for whole hosts and whole zones.
  *
- * @param zones empty if no voter has a zone, or if the leader runs 0.4.0
+ * @param zones empty if no voter has a zone
  */
 public record Tolerance(int voters, int hosts, OptionalInt zones) {
   /** This is the value of an instance that has no leader. */

@@ -186,7 +186,7 @@ public final class RecoveryCall {
 
   private static String reason(StatusRuntimeException failure) {
     return switch (failure.getStatus().getCode()) {
-      case UNIMPLEMENTED -> "it is not the peer port of an instance of 0.3.0 or later";
+      case UNIMPLEMENTED -> "it is not the peer port of an instance";
       case DEADLINE_EXCEEDED ->
           throw new ServerStartException("the instance has not decided in time: see its log");
       default -> ReportCalls.reason(failure);

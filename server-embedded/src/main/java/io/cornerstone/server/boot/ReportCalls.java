@@ -43,8 +43,7 @@ import org.jspecify.annotations.Nullable;
  * The calls with which instances exchange reports on the peer port. Unlike the calls of members,
  * they name no cluster, since the caller may not have one. Thread-safe.
  *
- * <p>A report that waits for the leader's news goes over a {@link ReportStream}. Leaders before
- * 0.4.0 do not serve that, and get no such report, since they number no news.
+ * <p>A report that waits for the leader's news goes over a {@link ReportStream}.
  */
 final class ReportCalls {
   private static final ServerLog log = ServerLog.of(ReportCalls.class);

@@ -36,9 +36,8 @@ import org.jspecify.annotations.Nullable;
  * after its end, so that later programs can add fields; the cluster name, the details and the
  * location are such fields.
  *
- * <p>0.2.0 stores and passes on a bootstrap configuration, and would drop a field that it does not
- * know. Founders must never disagree on the {@link Origin}, so that travels in a field which 0.2.0
- * keeps and leaves empty: the client URLs of the first founder.
+ * <p>The stored form of a bootstrap configuration has no field for the {@link Origin}. That is in a
+ * field which is otherwise empty: the client URLs of the first founder.
  */
 public final class ReportCodec {
   private static final int VERSION = 1;

@@ -22,9 +22,9 @@ import java.util.regex.Pattern;
 
 /**
  * The folder of periodic snapshot files, which several clusters may use one after the other or at
- * once. A file is {@code snapshot-TIME-CLUSTERID[-CLUSTERNAME].db}, or {@code snapshot-TIME.db} if
- * 0.2.0 wrote it. The time is that of the writer's clock, which may be wrong. So the files of one
- * cluster are ordered by the revisions in them.
+ * once. A file is {@code snapshot-TIME-CLUSTERID[-CLUSTERNAME].db}, but a folder can also hold
+ * files {@code snapshot-TIME.db}. The time is that of the writer's clock, which may be wrong. So
+ * the files of one cluster are ordered by the revisions in them.
  *
  * @param clusterName empty for none
  * @param isRestored whether a new cluster starts from the newest file
@@ -156,7 +156,7 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
   }
 
   private record Stored(String name, long revision) {
-    /** The files of 0.2.0 name no cluster, so each counts as one of its own. */
+    /** A file whose name has no cluster counts as a cluster of its own. */
     String cluster() {
       final Matcher parts = NAME.matcher(name);
       return parts.matches() && parts.group(1) != null ? parts.group(1) : name;

@@ -16,8 +16,8 @@ import java.nio.ByteBuffer;
  *       {@link #BATCH} frames. Otherwise it sends all through gRPC.
  * </ol>
  *
- * <p>So gRPC carries the batches if either member is older than 0.3.0, or if an HTTP/2 proxy is
- * between the two, since that discards unknown frames.
+ * <p>So gRPC carries the batches if an HTTP/2 proxy is between the two members, since that discards
+ * unknown frames.
  *
  * <p>Both frames belong to stream 0, and their payload starts with the four bytes of the number. In
  * a batch frame, a part of an encoded {@code PeerBatch} follows; the last part has the flag {@link

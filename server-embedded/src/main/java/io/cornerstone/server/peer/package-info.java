@@ -15,10 +15,10 @@
  * <p>Concurrent requests share these messages. {@code PeerLink} keeps one gRPC call open to each
  * member, and sends the messages as HTTP/2 frames of our own ({@code
  * docs/adr/0013-frames-between-members.md}) on the connection of that call. It sends them through
- * gRPC if the other member is older than 0.3.0 or behind an HTTP/2 proxy. All connections between
- * members share one event loop, so a message that answers another one needs no thread switch. That
- * loop serves no client, so their load cannot delay a heartbeat there. {@code BatchEncoder} and
- * {@code BatchDecoder} convert the messages to and from protobuf directly, so a new field in {@code
+ * gRPC if the other member is behind an HTTP/2 proxy. All connections between members share one
+ * event loop, so a message that answers another one needs no thread switch. That loop serves no
+ * client, so their load cannot delay a heartbeat there. {@code BatchEncoder} and {@code
+ * BatchDecoder} convert the messages to and from protobuf directly, so a new field in {@code
  * peer.proto} needs a line in both.
  *
  * <p>All outgoing gRPC connections of server and client have deadlines for each phase ({@code

@@ -108,8 +108,7 @@ final class RequestGuard {
 
   /**
    * Returns the name of the login's cookie. Browsers share cookies among the ports of a host, so it
-   * has the ports that a browser can have used. The local port is the same behind two tunnels. The
-   * name differs from that of 0.2.0, whose cookie has another path and would be sent first.
+   * has the ports that a browser can have used. The local port is the same behind two tunnels.
    */
   String cookieName(Headers headers) {
     return "cornerstone-login"

@@ -46,7 +46,7 @@ public record Note(RecipeKind kind, Identity identity, Instant requested) {
     return template(kind, identity).encode(requested);
   }
 
-  /** Each text has one line, as 0.2.0 expects. */
+  /** Each text has one line. */
   public static Template template(RecipeKind kind, Identity identity) {
     Fields fields =
         new Fields()

@@ -30,8 +30,8 @@ public record HistoryLine(
     Optional<Instant> missedUntil)
     implements JobRecord {
   /**
-   * A run that was stopped has this detail. Its outcome is {@code CUT_OFF}, because 0.3.0 could not
-   * read a new outcome.
+   * A run that was stopped has this detail. Its outcome is {@code CUT_OFF}, because the stored form
+   * has no outcome for a stop.
    */
   public static final String STOPPED = "stopped on request";
 

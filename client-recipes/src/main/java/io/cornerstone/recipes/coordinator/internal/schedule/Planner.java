@@ -130,8 +130,8 @@ record Planner(Schedule schedule, JobOptions options, String instance) {
   }
 
   /**
-   * Returns the position after a due time. It keeps the stored spelling of the schedule, because an
-   * instance of 0.3.0 would take another spelling for a new schedule.
+   * Returns the position after a due time. It keeps the stored spelling of the schedule, which can
+   * differ from ours.
    */
   private Position after(Instant due, Change job, Situation situation) {
     // A time from a replaced schedule need not match ours, and that says nothing about the zone.

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  * <pre>
  * at INSTANT
  * every PERIOD
- * every PERIOD from INSTANT   0.4.0 cannot read this form, and leaves such a timer to others
+ * every PERIOD from INSTANT
  * FIELDS (ZONE)
  * quartz FIELDS (ZONE)
  * </pre>

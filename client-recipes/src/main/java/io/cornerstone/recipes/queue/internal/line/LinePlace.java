@@ -291,8 +291,8 @@ final class LinePlace {
   }
 
   /**
-   * Removes the consumers ahead from the line. Those that are alive join it again; one of 0.6.0 or
-   * earlier goes on watching without a key. After a failure, the next cause tries again.
+   * Removes the consumers ahead from the line. Those that are alive join it again. After a failure,
+   * the next cause tries again.
    */
   void evictAhead() {
     List<Op> evictions = view.evictions();
