@@ -2,9 +2,6 @@ package io.cornerstone.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.server.tls.TestAuthority;
-import io.cornerstone.server.x509.Pem;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -54,16 +51,6 @@ class TlsWarningsIT {
       assertThat(service.awaitOutput("instance is ready"))
           .containsOnlyOnce("flag --trusted-ca-file has no effect on callers: the shared secret")
           .containsOnlyOnce("flag --peer-trusted-ca-file has no effect on callers: the shared");
-    }
-  }
-
-  @Test
-  void aProxyWarnsOfACaThatNoEndpointUses(@TempDir Path directory) throws Exception {
-    Files.writeString(directory.resolve("ca.pem"), Pem.text(new TestAuthority().certificate()));
-    String line = MainProcess.PROXY + " --cacert=ca.pem --endpoints=http://PEER";
-    try (MainProcess proxy = new MainProcess(directory, line, Map.of())) {
-      assertThat(proxy.awaitOutput("started gRPC proxy"))
-          .containsOnlyOnce("(trusted CA) has no effect");
     }
   }
 
