@@ -184,8 +184,8 @@ class StalledConnectionsIT {
     }
 
     private void twoInstancesFormACluster() throws Exception {
-      ServerConfig a = member("a", true);
-      ServerConfig b = member("b", true);
+      ServerConfig a = instance("a");
+      ServerConfig b = instance("b");
       JoinConfig join =
           JoinConfig.of(peerUrls(a).get(0).getAuthority(), peerUrls(b).get(0).getAuthority())
               .withVoters(2);
@@ -218,6 +218,12 @@ class StalledConnectionsIT {
       ClientConfig config =
           PATIENT.withEndpoints(List.of(endpoint)).withTls(usesTls ? CLIENT_TLS : TlsFiles.DEFAULT);
       assertThat(await(own(Client.connect(config)).kv().get("key")).header().revision()).isOne();
+    }
+
+    /** An instance that checks its peers must also check the clients of a port that it chooses. */
+    private ServerConfig instance(String name) throws IOException {
+      ServerConfig member = member(name, true);
+      return member.withClientTls(member.peerTls());
     }
 
     private ServerConfig member(String name, boolean isBehindRelay) throws IOException {
