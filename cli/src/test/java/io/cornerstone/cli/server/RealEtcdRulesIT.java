@@ -188,7 +188,7 @@ class RealEtcdRulesIT {
         "heartbeat-interval: 0x64",
         "grpc-keepalive-min-time: 5000000000",
         "cors: '*'",
-        "client-transport-security: {foo: 1}",
+        "client-transport-security: {foo: false}",
         "---\nname: b",
       })
   @Tag("long")
