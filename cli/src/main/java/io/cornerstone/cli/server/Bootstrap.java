@@ -17,6 +17,7 @@ import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.server.ClusterConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
+import io.cornerstone.server.boot.CallerCheck;
 import io.cornerstone.server.datadir.InitialCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -56,6 +57,7 @@ final class Bootstrap {
    * @throws ServerStartException if discovery fails
    */
   static ServerConfig complete(ServerConfig configured, FlagValues values) {
+    CallerCheck.check(configured); // Discovery would register a member that then cannot start.
     final DiscoverySettings settings = DiscoverySettings.of(values);
     final ServerConfig config = verifyingDomain(configured, settings.srvDomain());
     final Bootstrap bootstrap = new Bootstrap(values, config);

@@ -1,16 +1,12 @@
 package io.cornerstone.cli.settings;
 
-import io.cornerstone.cli.flags.BadUsageException;
 import io.cornerstone.cli.flags.Flag;
 import io.cornerstone.cli.flags.FlagValues;
-import io.cornerstone.server.ServerConfig;
-import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.TlsConfig;
-import io.cornerstone.server.boot.CallerCheck;
 import io.cornerstone.server.boot.ServerAccess;
 import io.cornerstone.server.boot.SettingNames;
 
-/** Applies the server's check of the rules for callers to a process. */
+/** Gives the server's check of the rules for callers the names of a process's settings. */
 final class CallerSettings {
   private CallerSettings() {}
 
@@ -31,14 +27,5 @@ final class CallerSettings {
                 values.name(side.revocationList()),
                 values.name(side.allowedHosts()),
                 values.name(side.allowedNames())));
-  }
-
-  /** Runs the check before discovery, which would register a member that then cannot start. */
-  static void check(ServerConfig config) {
-    try {
-      CallerCheck.check(config);
-    } catch (ServerStartException e) {
-      throw new BadUsageException(String.valueOf(e.getMessage()));
-    }
   }
 }

@@ -45,11 +45,7 @@ public final class ServerSettings {
   public static ServerConfig toConfig(FlagValues values) {
     try {
       IgnoredRules.check(values);
-      final ServerConfig config = new ServerSettings(values).toConfig();
-      if (!JoinSettings.isOn(values)) { // An instance is checked once it has chosen its URLs.
-        CallerSettings.check(config);
-      }
-      return config;
+      return new ServerSettings(values).toConfig();
     } catch (IllegalArgumentException e) {
       throw new BadUsageException(OneLine.of(e));
     }

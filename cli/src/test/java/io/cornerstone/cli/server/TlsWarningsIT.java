@@ -22,14 +22,17 @@ class TlsWarningsIT {
   void aFlagWithoutEffectIsLoggedAndAllowsTheStart(
       String line, String flag, String ready, @TempDir Path directory) throws Exception {
     try (MainProcess service = new MainProcess(directory, line + " " + flag + "=a", Map.of())) {
+      // Another format shows that a check has created a logger before the log was set up.
       assertThat(service.awaitOutput(ready))
-          .contains(flag + " has no effect on callers")
+          .containsPattern("\\{\"level\":\"warn\".*" + flag + " has no effect on callers")
           .containsOnlyOnce("has no effect");
     }
   }
 
   @ParameterizedTest
   @CsvSource({
+    MainProcess.MEMBER
+        + " --listen-client-urls=https://CLIENT --auto-tls --discovery=http://PEER, --client-crl-file, --cert-file",
     MainProcess.PROXY + " --auto-tls, --client-crl-file, --cert-file",
     MainProcess.INSTANCE
         + " --listen-client-urls=https://CLIENT --cert-file=c --key-file=k, --client-crl-file, --trusted-ca-file",

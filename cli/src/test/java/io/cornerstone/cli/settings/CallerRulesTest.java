@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.cli.flags.BadUsageException;
+import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.tls.TestAuthority;
 import io.cornerstone.server.x509.Pem;
 import java.io.IOException;
@@ -58,7 +59,7 @@ class CallerRulesTest {
   void theRefusalNamesTheRuleAndTheRemedyInTheFormOfTheUser(
       String settings, String rule, String remedy) {
     assertThatThrownBy(() -> read(settings))
-        .isInstanceOf(BadUsageException.class)
+        .isInstanceOfAny(BadUsageException.class, ServerStartException.class)
         .hasMessageStartingWith(rule)
         .hasMessageContaining(remedy)
         .hasMessageNotContainingAny("Tls.", "0123456789abcdef");

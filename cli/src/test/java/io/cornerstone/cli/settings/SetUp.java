@@ -2,7 +2,9 @@ package io.cornerstone.cli.settings;
 
 import com.google.common.base.Splitter;
 import io.cornerstone.cli.flags.CommandLine;
+import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.boot.CallerCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +18,7 @@ final class SetUp {
   private SetUp() {}
 
   /**
-   * Converts the settings as the program does.
+   * Converts and checks the settings as the program does.
    *
    * @param text has flags and variables, and after {@code FILE} the content of a configuration file
    * @param directory receives that file
@@ -36,6 +38,11 @@ final class SetUp {
     if (parts.size() > 1) {
       arguments.add("--config-file=" + Files.writeString(directory.resolve("file"), parts.get(1)));
     }
-    return ServerSettings.toConfig(CommandLine.read(ServerFlags.table(), arguments, variables));
+    final FlagValues values = CommandLine.read(ServerFlags.table(), arguments, variables);
+    final ServerConfig config = ServerSettings.toConfig(values);
+    if (!JoinSettings.isOn(values)) { // An instance is checked once it has chosen its URLs.
+      CallerCheck.check(config);
+    }
+    return config;
   }
 }
