@@ -300,6 +300,13 @@ final class ConfigReader {
   }
 
   private static Duration parse(String label, String text, String shownText) {
+    if (text.length() > GoDuration.LENGTH_MAX) {
+      throw new IllegalArgumentException(
+          label
+              + " has more than "
+              + GoDuration.LENGTH_MAX
+              + " characters: write 500ms, 1.5s or 2m");
+    }
     try {
       return GoDuration.parse(text).orElseGet(() -> Duration.parse(text));
     } catch (DateTimeException e) {

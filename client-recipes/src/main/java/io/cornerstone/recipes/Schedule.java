@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.coordinator.internal.cron.Cron;
 import io.cornerstone.recipes.coordinator.internal.cron.QuartzSpelling;
+import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleAccess;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.time.Duration;
@@ -24,6 +25,24 @@ public final class Schedule {
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59Z");
   private static final Duration PERIOD_MAX = Duration.ofDays(36_600);
   private static final Schedule ON_DEMAND = new Schedule("on demand", after -> Optional.empty());
+
+  /** An expression that lists every value of every field has less than 2,000 characters. */
+  private static final int EXPRESSION_LENGTH_MAX = 10_000;
+
+  static {
+    ScheduleAccess.register(
+        new ScheduleAccess() {
+          @Override
+          public Schedule cron(String expression, ZoneId zone) {
+            return parseCron(expression, zone);
+          }
+
+          @Override
+          public Schedule quartz(String expression, ZoneId zone) {
+            return parseQuartz(expression, zone);
+          }
+        });
+  }
 
   private final String text;
   private final Function<Instant, Optional<Instant>> times;
@@ -60,9 +79,14 @@ public final class Schedule {
    * <p>A step starts again with each minute, hour or day. A step of 17 minutes means the minutes 0,
    * 17, 34 and 51. For equal gaps, use {@link #every(Duration)}.
    *
+   * @param expression at most 10,000 characters
    * @throws IllegalArgumentException if the expression is wrong; the message names the field
    */
   public static Schedule cron(String expression, ZoneId zone) {
+    return parseCron(requireShort(expression), zone);
+  }
+
+  private static Schedule parseCron(String expression, ZoneId zone) {
     String fields = fieldsOf(expression);
     Cron cron = Cron.parse(fields, requireNonNull(zone, "zone"));
     return new Schedule(fields + " (" + zone.getId() + ")", cron::next);
@@ -78,19 +102,31 @@ public final class Schedule {
    * there, so it logs a warning. A single long name such as {@code MONDAY} means {@code MON}, and
    * {@code 0/0} means {@code 0}. {@code 31W} is not due in a month without a 31st.
    *
+   * @param expression at most 10,000 characters
    * @throws IllegalArgumentException if the expression is wrong, or has a part that Quartz ignores:
    *     a step after a name, as in {@code MON/2}, or a range from a long name, as in {@code
    *     MONDAY-FRIDAY}
    */
   public static Schedule quartz(String expression, ZoneId zone) {
+    return parseQuartz(requireShort(expression), zone);
+  }
+
+  private static Schedule parseQuartz(String expression, ZoneId zone) {
     String fields = QuartzSpelling.plain(fieldsOf(expression));
     Cron cron = Cron.parseQuartz(fields, requireNonNull(zone, "zone"));
     QuartzSpelling.warnIfDifferent(fields);
     return new Schedule(ScheduleText.QUARTZ + fields + " (" + zone.getId() + ")", cron::next);
   }
 
+  private static String requireShort(String expression) {
+    if (requireNonNull(expression, "expression").length() > EXPRESSION_LENGTH_MAX) {
+      throw new IllegalArgumentException("the cron expression has more than 10,000 characters");
+    }
+    return expression;
+  }
+
   private static String fieldsOf(String expression) {
-    return requireNonNull(expression, "expression").strip().replaceAll("\\s+", " ");
+    return expression.strip().replaceAll("\\s+", " ");
   }
 
   /**

@@ -4,7 +4,6 @@ import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.internal.yaml.Yaml;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -27,9 +26,6 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  * key of a section for security outranks the same key at the top level, which etcd ignores.
  */
 public final class ConfigFile {
-  /** Far more than a complete configuration needs. */
-  private static final long FILE_BYTES_MAX = 1 << 20;
-
   /** Flags that etcd silently ignores in a configuration file; rejected here. */
   private static final Set<String> NOT_IN_FILES =
       Set.of("raft-read-timeout", "raft-write-timeout", "version", "help", "config-file");
@@ -55,13 +51,10 @@ public final class ConfigFile {
   public static FlagValues read(FlagTable table, String file) {
     try {
       Path path = FileNames.path(file);
-      if (Files.size(path) > FILE_BYTES_MAX) {
-        throw new BadUsageException("configuration file " + file + " is larger than 1 MiB");
-      }
       return parse(table, TextFile.read(path), "configuration file " + file);
     } catch (NoSuchFileException e) {
       throw new BadUsageException("open " + file + ": no such file or directory");
-    } catch (TextFile.EncodingException e) {
+    } catch (TextFile.EncodingException | TextFile.TooLargeException e) {
       throw new BadUsageException("configuration file " + e.getMessage());
     } catch (IOException | InvalidPathException e) {
       throw new BadUsageException("configuration file " + file + ": " + OneLine.of(e));

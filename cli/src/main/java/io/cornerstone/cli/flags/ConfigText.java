@@ -1,5 +1,6 @@
 package io.cornerstone.cli.flags;
 
+import io.cornerstone.internal.input.GoDuration;
 import io.cornerstone.internal.yaml.Yaml;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -57,9 +58,10 @@ final class ConfigText {
   static String flagText(FlagType.Form form, Node value, String source) {
     return switch (form) {
       case TEXT -> text(value, source);
-      case NUMBER -> number(value).orElseGet(() -> written(value, source, "a whole number"));
+      case NUMBER ->
+          number(value, source).orElseGet(() -> written(value, source, "a whole number"));
       case NANOSECONDS ->
-          number(value)
+          number(value, source)
               .map(nanos -> nanos + "ns")
               .orElseGet(() -> written(value, source, "a duration"));
       case SWITCH -> onOff(value).orElseGet(() -> written(value, source, "true or false"));
@@ -98,7 +100,10 @@ final class ConfigText {
     throw bad(source, "must be " + expected);
   }
 
-  private static Optional<String> number(Node value) {
+  private static Optional<String> number(Node value, String source) {
+    if (value instanceof ScalarNode scalar && scalar.getValue().length() > GoDuration.LENGTH_MAX) {
+      throw bad(source, "has more than " + GoDuration.LENGTH_MAX + " characters");
+    }
     try {
       return unquoted(value).filter(ConfigText::isNumber).map(ConfigText::decimal);
     } catch (ArithmeticException | NumberFormatException e) {

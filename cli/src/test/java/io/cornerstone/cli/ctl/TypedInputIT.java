@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.cli.ctl.run.Console;
 import io.cornerstone.client.Client;
@@ -235,6 +236,23 @@ class TypedInputIT {
           .isEqualTo(
               "1 Error: etcdserver: authentication failed, invalid user ID or password;"
                   + " the password is in quotes, which count as part of it\n");
+    }
+  }
+
+  @Test
+  void aRefusedUserWithoutAPasswordIsPointedOut() {
+    try (EmbeddedServer guarded = EmbeddedServer.start(ServerConfig.DEFAULT)) {
+      guarded.ready().join();
+      String url = guarded.clientUrls().get(0).toString();
+      assertThat(ctl("", "--endpoints=" + url, "user", "add", "root:secret")).startsWith("0 ");
+      assertThat(ctl("", "--endpoints=" + url, "auth", "enable")).startsWith("0 ");
+      ClientConfig config =
+          ClientConfig.fromProperties(
+              Map.of("endpoints", url, "user", "root", "call-timeout", "30s"));
+      try (Client client = Client.connect(config)) {
+        assertThatThrownBy(() -> client.kv().get("a").join())
+            .hasMessageContaining("; the password is empty or not set");
+      }
     }
   }
 

@@ -12,6 +12,9 @@ import java.util.regex.Pattern;
  * 100ms}, {@code 0}.
  */
 public final class GoDuration {
+  /** The longest text of a duration. The time to parse a number grows with its length squared. */
+  public static final int LENGTH_MAX = 100;
+
   private static final Pattern PART =
       Pattern.compile("([0-9]+(?:\\.[0-9]*)?|\\.[0-9]+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)");
   private static final Pattern WHOLE = Pattern.compile("[-+]?(?:" + PART.pattern() + ")++");
@@ -28,12 +31,14 @@ public final class GoDuration {
 
   private GoDuration() {}
 
-  /** Returns the duration; empty if the text is not a duration or exceeds 292 years. */
+  /**
+   * Returns the duration; empty if the text is not a duration, is too long, or exceeds 292 years.
+   */
   public static Optional<Duration> parse(String text) {
     if (text.equals("0")) {
       return Optional.of(Duration.ZERO);
     }
-    if (!WHOLE.matcher(text).matches()) {
+    if (text.length() > LENGTH_MAX || !WHOLE.matcher(text).matches()) {
       return Optional.empty();
     }
     BigDecimal nanos = BigDecimal.ZERO;

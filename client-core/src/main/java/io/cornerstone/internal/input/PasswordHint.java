@@ -12,21 +12,24 @@ public final class PasswordHint {
   private static final String QUOTES = "; the password is in quotes, which count as part of it";
   private static final String SPACE =
       "; the password ends with a space or a line break, which counts as part of it";
+  private static final String EMPTY = "; the password is empty or not set";
 
   private PasswordHint() {}
 
   /** Returns the text to append to the message of the refusal; empty if there is no hint. */
   public static String of(String password) {
+    if (password.isEmpty()) {
+      return EMPTY;
+    }
     if (QUOTED.matcher(Typed.strip(password)).matches()) {
       return QUOTES;
     }
-    final boolean endsWithSpace =
-        !password.isEmpty() && Typed.strip(password.substring(password.length() - 1)).isEmpty();
+    final boolean endsWithSpace = Typed.strip(password.substring(password.length() - 1)).isEmpty();
     return endsWithSpace ? SPACE : "";
   }
 
   /** Returns the hint that a message contains; empty if there is none. */
   public static String in(String message) {
-    return Stream.of(QUOTES, SPACE).filter(message::contains).findFirst().orElse("");
+    return Stream.of(QUOTES, SPACE, EMPTY).filter(message::contains).findFirst().orElse("");
   }
 }

@@ -29,7 +29,19 @@ public final class TextFile {
   /** What Windows saves as "ANSI" in the West. It contains all printable characters of Latin-1. */
   private static final Charset LEGACY = Charset.forName("windows-1252");
 
+  /** Far more than a complete configuration, a password or a token needs. */
+  private static final int BYTES_MAX = 1 << 20;
+
   private TextFile() {}
+
+  /** A file has more than 1 MiB. */
+  public static final class TooLargeException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private TooLargeException(Path file) {
+      super(file + " is larger than 1 MiB");
+    }
+  }
 
   /** The bytes are not text in a supported encoding. The message contains none of them. */
   public static final class EncodingException extends IOException {
@@ -41,23 +53,33 @@ public final class TextFile {
   }
 
   /**
-   * Reads a file.
+   * Reads a file of settings or with a secret.
    *
+   * @throws TooLargeException if it has more than 1 MiB
    * @throws EncodingException if it is neither UTF-8 nor UTF-16
    */
   public static String read(Path file) throws IOException {
-    return decode(file, bytes(file));
+    return decode(file, limitedBytes(file));
   }
 
-  /** As {@link #read}, for formats in which Latin-1 is customary or makes no difference. */
-  public static String readOrLatin1(Path file) throws IOException {
-    return decodeOrLatin1(file, bytes(file));
+  /** As {@link #read}, without decoding. It counts what it reads, since a pipe has no size. */
+  public static byte[] limitedBytes(Path file) throws IOException {
+    final byte[] bytes = bytes(file, BYTES_MAX + 1);
+    if (bytes.length > BYTES_MAX) {
+      throw new TooLargeException(file);
+    }
+    return bytes;
   }
 
-  /** Reads the bytes of a file. Every exception names the file. */
+  /** Reads the bytes of a file of any size. Every exception names the file. */
   static byte[] bytes(Path file) throws IOException {
-    try {
-      return Files.readAllBytes(file);
+    return bytes(file, Integer.MAX_VALUE);
+  }
+
+  private static byte[] bytes(Path file, int count) throws IOException {
+    // In some JDKs, the file's own readNBytes seeks, which fails for a pipe.
+    try (InputStream in = new PushbackInputStream(Files.newInputStream(file))) {
+      return in.readNBytes(count);
     } catch (FileSystemException e) {
       throw e;
     } catch (IOException e) {
@@ -65,7 +87,8 @@ public final class TextFile {
     }
   }
 
-  static String decodeOrLatin1(Path file, byte[] bytes) {
+  /** As {@link #decode}, for formats in which Latin-1 is customary or makes no difference. */
+  public static String decodeOrLatin1(Path file, byte[] bytes) {
     try {
       return decode(file, bytes);
     } catch (EncodingException e) {
@@ -73,7 +96,8 @@ public final class TextFile {
     }
   }
 
-  private static String decode(Path file, byte[] bytes) throws EncodingException {
+  /** Decodes the bytes of a file, as {@link #read} does. */
+  public static String decode(Path file, byte[] bytes) throws EncodingException {
     final Charset charset = bytes.length < 2 ? UTF_8 : charset(bytes[0] & 0xff, bytes[1] & 0xff);
     final CharBuffer text = CharBuffer.allocate(bytes.length);
     final boolean isMalformed =

@@ -1,10 +1,15 @@
 package io.cornerstone.internal.yaml;
 
+import io.cornerstone.internal.input.MarkdownFence;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -12,10 +17,13 @@ import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
@@ -35,6 +43,7 @@ import org.snakeyaml.engine.v2.schema.FailsafeSchema;
  */
 public final class Yaml {
   private static final int DEPTH_MAX = 20;
+  private static final int REPEATED_CHARACTERS_MAX = 1_000_000;
   private static final Set<String> NULL = Set.of("", "~", "null", "Null", "NULL");
 
   /** After a key or a dash, as text from a web page has it. It looks like a space, but is none. */
@@ -66,7 +75,7 @@ public final class Yaml {
 
   private static List<Node> compose(String text) {
     try {
-      checkDepth(text);
+      checkSize(text);
       final List<Node> documents = new ArrayList<>();
       new Compose(settings(text)).composeAllFromString(text).forEach(documents::add);
       return documents;
@@ -75,14 +84,38 @@ public final class Yaml {
     }
   }
 
-  /** Limits the nesting, since the composer recurses once per level. */
-  private static void checkDepth(String text) {
-    int depth = 0;
+  /**
+   * Limits the nesting, since the composer recurses once per level, and the text that aliases
+   * repeat, since a list becomes one text.
+   */
+  private static void checkSize(String text) {
+    record Open(Optional<Anchor> anchor, long charactersBefore) {}
+    final Deque<Open> open = new ArrayDeque<>();
+    final Map<Anchor, Long> sizes = new HashMap<>();
+    long characters = 0;
+    long repeated = 0;
     for (Event event : new Parse(settings(text)).parseString(text)) {
-      if (event instanceof CollectionStartEvent && ++depth > DEPTH_MAX) {
-        throw error("nested too deep", event.getStartMark());
+      if (event instanceof AliasEvent alias) {
+        final long size = sizes.getOrDefault(alias.getAlias(), 0L);
+        characters += size;
+        repeated += size;
+        if (repeated > REPEATED_CHARACTERS_MAX) {
+          throw error("aliases repeat more than 1,000,000 characters", event.getStartMark());
+        }
+      } else if (event instanceof ScalarEvent scalar) {
+        final long size = scalar.getValue().length() + 1L; // With a separator.
+        characters += size;
+        scalar.getAnchor().ifPresent(anchor -> sizes.put(anchor, size));
+      } else if (event instanceof CollectionStartEvent start) {
+        open.push(new Open(start.getAnchor(), characters));
+        if (open.size() > DEPTH_MAX) {
+          throw error("nested too deep", event.getStartMark());
+        }
       } else if (event instanceof CollectionEndEvent) {
-        depth--;
+        final Open ended = open.pop();
+        final long size = characters - ended.charactersBefore();
+        // A node inside it may have taken the name of the anchor; it is never the larger one.
+        ended.anchor().ifPresent(anchor -> sizes.put(anchor, size));
       }
     }
   }
@@ -99,10 +132,27 @@ public final class Yaml {
     if (pasted.find()) {
       return error(PASTED, text, pasted.end() - 1);
     }
+    final int fence = firstFence(text.lines().toList());
+    if (fence >= 0) {
+      return error(MarkdownFence.PROBLEM, fence, 0);
+    }
     // For a line without a colon or an open quote, the problem shows only further down.
     final boolean isEarlier =
         String.valueOf(marked.getContext()).matches("while scanning a (simple key|quoted scalar)");
     return error("invalid YAML", isEarlier ? marked.getContextMark() : marked.getProblemMark());
+  }
+
+  /** Returns the index of the line, or -1. An indented line below a key can be part of a value. */
+  private static int firstFence(List<String> lines) {
+    boolean isFirst = true;
+    for (int i = 0; i < lines.size(); i++) {
+      final String line = lines.get(i);
+      if (MarkdownFence.is(line) && (isFirst || !line.startsWith(" "))) {
+        return i;
+      }
+      isFirst &= line.isBlank();
+    }
+    return -1;
   }
 
   /** Returns an error at an index of the text. */

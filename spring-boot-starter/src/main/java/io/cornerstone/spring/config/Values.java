@@ -26,6 +26,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.Profiles;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.util.ClassUtils;
 
 /** Turns the values of a layer into property sources. */
 final class Values {
@@ -94,8 +95,16 @@ final class Values {
       lines = lines.replaceAll("(?m)^[ \\t]+", " "); // JSON may be indented with tabs, unlike YAML.
     }
     return format == Layer.Format.YAML
-        ? new YamlPropertySourceLoader().load(name, new ByteArrayResource(lines.getBytes(UTF_8)))
+        ? parseYaml(name, lines.getBytes(UTF_8))
         : new PropertiesPropertySourceLoader().load(name, new PropertiesText(lines));
+  }
+
+  private static List<PropertySource<?>> parseYaml(String name, byte[] text) throws IOException {
+    // Without the optional library, the loader says that it is missing.
+    if (ClassUtils.isPresent("org.yaml.snakeyaml.Yaml", Values.class.getClassLoader())) {
+      YamlExpansion.check(text);
+    }
+    return new YamlPropertySourceLoader().load(name, new ByteArrayResource(text));
   }
 
   private static boolean isActive(PropertySource<?> document, Predicate<Profiles> isActive) {

@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.config;
 
+import io.cornerstone.internal.input.MarkdownFence;
 import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.internal.input.Typed;
 import java.io.IOException;
@@ -40,12 +41,13 @@ public final class ConfigFile {
    */
   public static List<Setting> read(Path file) {
     try {
-      String text = TextFile.readOrLatin1(file);
+      byte[] bytes = TextFile.limitedBytes(file);
+      String text = TextFile.decodeOrLatin1(file, bytes);
       if (JSON_NAME.matcher(file.toString()).matches()) {
         refuseComments(text.lines().toList());
       }
       if (isYaml(file.toString(), text)) {
-        return yaml(file, TextFile.read(file));
+        return yaml(file, TextFile.decode(file, bytes));
       }
       List<Setting> settings = properties(text);
       settings.forEach(setting -> warnOfQuotedPassword(file, setting));
@@ -129,6 +131,9 @@ public final class ConfigFile {
       int first = next++;
       if (COMMENT.matcher(lines.get(first)).matches()) {
         continue;
+      }
+      if (MarkdownFence.is(lines.get(first))) {
+        throw new IllegalArgumentException(MarkdownFence.PROBLEM + " at line " + (first + 1));
       }
       while (next < lines.size() && continues(lines.get(next - 1))) {
         next++;

@@ -58,7 +58,8 @@ final class CronDays {
     if (field.equals("?")) {
       return date -> true;
     }
-    List<Predicate<LocalDate>> items = Arrays.stream(field.split(",", -1)).map(parser).toList();
+    List<Predicate<LocalDate>> items =
+        Arrays.stream(field.split(",", -1)).distinct().map(parser).toList();
     return date -> items.stream().anyMatch(item -> item.test(date));
   }
 

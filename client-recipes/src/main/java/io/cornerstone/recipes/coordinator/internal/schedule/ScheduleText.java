@@ -57,7 +57,8 @@ public final class ScheduleText {
   private record Expression(boolean isQuartz, String fields, ZoneId zone) implements Form {
     @Override
     public Schedule schedule() {
-      return isQuartz ? Schedule.quartz(fields, zone) : Schedule.cron(fields, zone);
+      ScheduleAccess stored = ScheduleAccess.get();
+      return isQuartz ? stored.quartz(fields, zone) : stored.cron(fields, zone);
     }
 
     Cron cron() {
