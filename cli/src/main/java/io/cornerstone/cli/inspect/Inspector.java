@@ -14,6 +14,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.SizeErrors;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.contention.ReleaseRequests;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,6 +48,7 @@ public final class Inspector {
   private static final int READS_AT_ONCE = 50;
   private static final int RECIPES_PER_LISTED_SESSION = 10;
   private static final int RECIPES_PER_SESSION = 1_000;
+  private static final int SHOWN_NAME_LENGTH = 60;
 
   private static final Duration REQUESTER_TTL = Duration.ofSeconds(10);
 
@@ -80,7 +83,14 @@ public final class Inspector {
     Optional<Cursor> from =
         cursor.isEmpty() ? Optional.empty() : Optional.of(Cursor.decode(cursor));
     Page<RecipeId> ids = new Scan(client, prefix, from, requireLimit(limit), search).run();
-    return new Page<>(readAll(ids.items()), ids.next(), ids.skipped());
+    List<String> tooLong = new ArrayList<>();
+    List<Recipe> recipes = readAll(ids.items(), (id, refusal) -> tooLong.add(beginning(id.name())));
+    return new Page<>(recipes, ids.next(), ids.skipped(), List.copyOf(tooLong));
+  }
+
+  private static String beginning(String name) {
+    int[] shown = name.codePoints().limit(SHOWN_NAME_LENGTH).toArray();
+    return new String(shown, 0, shown.length) + "...";
   }
 
   /** The prefixes to list for the recipes whose names start with a text. Jobs lie elsewhere. */
@@ -108,12 +118,29 @@ public final class Inspector {
 
   /** Those of the recipes that exist and that the user may read. */
   public List<Recipe> readAll(List<RecipeId> ids) {
+    return readAll(
+        ids,
+        (id, refusal) -> {
+          throw refusal;
+        });
+  }
+
+  private List<Recipe> readAll(List<RecipeId> ids, BiConsumer<RecipeId, EtcdException> ifTooLarge) {
     List<Recipe> recipes = new ArrayList<>();
     for (int from = 0; from < ids.size(); from += READS_AT_ONCE) {
-      ids.subList(from, Math.min(ids.size(), from + READS_AT_ONCE)).stream()
-          .map(id -> read(id).exceptionallyCompose(Inspector::emptyIfDenied))
-          .toList()
-          .forEach(read -> await(read).ifPresent(recipes::add));
+      List<RecipeId> part = ids.subList(from, Math.min(ids.size(), from + READS_AT_ONCE));
+      List<CompletableFuture<Optional<Recipe>>> reads =
+          part.stream().map(id -> read(id).exceptionallyCompose(Inspector::emptyIfDenied)).toList();
+      for (int i = 0; i < part.size(); i++) {
+        try {
+          await(reads.get(i)).ifPresent(recipes::add);
+        } catch (EtcdException e) {
+          if (!SizeErrors.isRequestTooLarge(e)) {
+            throw e;
+          }
+          ifTooLarge.accept(part.get(i), e);
+        }
+      }
     }
     return List.copyOf(recipes);
   }

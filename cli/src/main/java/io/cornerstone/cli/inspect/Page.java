@@ -12,8 +12,16 @@ import java.util.function.Predicate;
  * @param next the cursor for the next page, safe in a URL; empty after the last page
  * @param skipped long runs of other data that were not read key by key; a recipe there is only
  *     found through the lease of a session
+ * @param tooLong the beginnings of the names of recipes that were left out, because the cluster
+ *     refuses the request for their keys as too large
  */
-public record Page<T>(List<T> items, Optional<String> next, List<KeyRange> skipped) {
+public record Page<T>(
+    List<T> items, Optional<String> next, List<KeyRange> skipped, List<String> tooLong) {
+  /** A page that leaves out no recipe for its name. */
+  public Page(List<T> items, Optional<String> next, List<KeyRange> skipped) {
+    this(items, next, skipped, List.of());
+  }
+
   /** Reads a page under one prefix, from a cursor that is empty at first. */
   public interface Reader<T> {
     Page<T> read(String prefix, String cursor);
@@ -34,11 +42,14 @@ public record Page<T>(List<T> items, Optional<String> next, List<KeyRange> skipp
     Optional<String> following =
         Optional.of(index + 1 + "~").filter(next -> index + 1 < prefixes.size());
     return new Page<>(
-        page.items, page.next.map(next -> index + "~" + next).or(() -> following), page.skipped);
+        page.items,
+        page.next.map(next -> index + "~" + next).or(() -> following),
+        page.skipped,
+        page.tooLong);
   }
 
   /** Returns the page with only some of its items. */
   public Page<T> filter(Predicate<T> isWanted) {
-    return new Page<>(items.stream().filter(isWanted).toList(), next, skipped);
+    return new Page<>(items.stream().filter(isWanted).toList(), next, skipped, tooLong);
   }
 }

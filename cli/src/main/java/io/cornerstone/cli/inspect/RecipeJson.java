@@ -29,6 +29,11 @@ public final class RecipeJson {
     json.add("items", array(page.items(), item));
     page.next().ifPresent(next -> json.addProperty("next", next));
     json.add("skipped", array(page.skipped(), RecipeJson::range));
+    if (!page.tooLong().isEmpty()) {
+      JsonArray names = new JsonArray();
+      page.tooLong().forEach(names::add);
+      json.add("tooLong", names);
+    }
     return json;
   }
 

@@ -48,14 +48,16 @@ public final class RecipeLists {
     long deadline = viewer.clock().millis() + BUDGET_MILLIS;
     List<Recipe> found = new ArrayList<>();
     List<KeyRange> skipped = new ArrayList<>();
+    List<String> tooLong = new ArrayList<>();
     Optional<String> next = Optional.of(cursor);
     do {
       Page<Recipe> page = Page.across(roots, next.get(), reader).filter(isWanted);
       found.addAll(page.items());
       skipped.addAll(page.skipped());
+      tooLong.addAll(page.tooLong());
       next = page.next();
     } while (next.isPresent() && found.size() < PAGE_SIZE && viewer.clock().millis() < deadline);
-    return new Page<>(found, next, skipped);
+    return new Page<>(found, next, skipped, tooLong);
   }
 
   /** Returns a page of the sessions, in the order of their ids. */

@@ -46,14 +46,16 @@ abstract class RecipesCommand extends CtlCommand {
       }
       List<T> items = new ArrayList<>();
       List<KeyRange> skipped = new ArrayList<>();
+      List<String> tooLong = new ArrayList<>();
       Optional<String> next = Optional.of(cursor);
       while (next.isPresent() && items.size() < limit) {
         Page<T> page = read.apply(next.get(), Math.min(limit - items.size(), Inspector.LIMIT_MAX));
         items.addAll(page.items());
         skipped.addAll(page.skipped());
+        tooLong.addAll(page.tooLong());
         next = page.next();
       }
-      return new Page<>(items, next, skipped);
+      return new Page<>(items, next, skipped, tooLong);
     }
   }
 

@@ -183,7 +183,7 @@ export function listPage(context, section) {
   const { title, about } = section === 'recipes' ? { title: 'Recipes', about: 'Who holds, who leads, who waits, and how much work is left.' } : FAMILIES[section];
   const prefix = context.parameter('prefix');
   const place = { prefix, problems: context.parameter('problems'), thorough: context.parameter('thorough'), from: context.parameter('from') };
-  /** @type {{items: Recipe[], next?: string, skipped: unknown[]}} */
+  /** @type {{items: Recipe[], next?: string, skipped: unknown[], tooLong?: string[]}} */
   let page;
   /** @type {Recipe[]} The problems of later pages, which the overview shows on its first. */
   let laterProblems = [];
@@ -227,6 +227,7 @@ export function listPage(context, section) {
         searchField('Name starts with…', prefix, (text) => address(section, { prefix: text, problems: place.problems }))),
       tables(),
       pager(section, place, page.next, `${page.items.length} on this page`),
+      ...(page.tooLong ?? []).map((name) => h('p.muted', {}, `Skipped ${name}, whose name is too long for the cluster's limit on a request.`)),
       page.skipped.length > 0 && h('p.muted', {}, 'Long runs of other keys were stepped over, so a recipe among them may be missing. ',
         h('a', { href: address(section, { prefix, problems: place.problems, thorough: 1 }) }, 'Look at every key')),
     ],

@@ -1,0 +1,49 @@
+package io.cornerstone.cli.ctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.codec.Codec;
+import io.cornerstone.recipes.Coordinator;
+import io.cornerstone.server.EmbeddedServer;
+import io.cornerstone.server.LimitConfig;
+import io.cornerstone.server.ServerConfig;
+import java.time.Duration;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A queue whose name makes the request for its state too large does not hide other recipes. */
+@Timeout(120)
+class LongRecipeNameIT {
+  @ParameterizedTest
+  @ValueSource(ints = {32, 128})
+  void theListSkipsItWithALine(int txnOpsMax) throws Exception {
+    ServerConfig config =
+        ServerConfig.DEFAULT.withLimits(LimitConfig.DEFAULT.withTxnOpsMax(txnOpsMax));
+    try (EmbeddedServer server = EmbeddedServer.start(config)) {
+      server.ready().join();
+      String endpoint = server.clientUrls().get(0).toString();
+      try (Client client = Client.connect(endpoint);
+          Coordinator coordinator = Coordinator.of(client)) {
+        for (int i = 0; i < 20; i++) {
+          var unused = coordinator.lock("locks/" + i).acquire(Duration.ofSeconds(30));
+        }
+        coordinator.queue("q".repeat(100_000), Codec.UTF8).put("item");
+        coordinator.queue("reports", Codec.UTF8).put("item");
+        String list = "--command-timeout=30s --endpoints=" + endpoint + " recipes list";
+        String shortened = "q".repeat(60) + "...";
+
+        CtlRun text = CtlRun.of(list);
+        assertThat(text.err())
+            .isEqualTo(
+                "Skipped %s, whose name is too long for the cluster's limit on a request.\n",
+                shortened);
+        assertThat(text.exitCode()).isZero();
+        assertThat(text.out()).contains("locks/19", "reports").doesNotContain("qqq");
+        assertThat(CtlRun.of(list + " -w json").out())
+            .contains("reports", "\"tooLong\":[\"" + shortened + "\"]");
+      }
+    }
+  }
+}
