@@ -23,7 +23,8 @@ final class WriteOut {
   }
 
   static void print(TableView view, String form, PrintStream out) {
-    byte[] shown = Form.named(form).orElseThrow().show(view, new Text(false, false));
-    out.write(shown, 0, shown.length);
+    Form.named(form)
+        .orElseThrow()
+        .show(view, new Text.Style(false, false), part -> out.write(part, 0, part.length));
   }
 }

@@ -84,7 +84,7 @@ final class GetCommand extends CtlCommand implements TxnOp {
     context()
         .show(
             new KvViews.Got(await(client().kv().get(range, options))),
-            new Text(context().options().isHex(), printValueOnly));
+            new Text.Style(context().options().isHex(), printValueOnly));
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.cornerstone.cli.ctl.command;
 
 import io.cornerstone.cli.ctl.print.Fields;
 import io.cornerstone.cli.ctl.print.Json;
+import io.cornerstone.cli.ctl.print.Output;
 import io.cornerstone.cli.ctl.print.Text;
 import io.cornerstone.cli.ctl.print.View;
 import io.cornerstone.client.kv.DeleteResult;
@@ -27,12 +28,19 @@ final class KvViews {
       return object().toString();
     }
 
-    Json object() {
-      return new Json()
+    @Override
+    public void writeJson(Output out, boolean isHex) {
+      new Json()
           .header(result.header())
-          .add("kvs", jsons(result.kvs()))
-          .add("more", result.more())
-          .add("count", result.count());
+          .writeWith("kvs", result.kvs(), withCounts(new Json()), out);
+    }
+
+    Json object() {
+      return withCounts(new Json().header(result.header()).add("kvs", jsons(result.kvs())));
+    }
+
+    private Json withCounts(Json json) {
+      return json.add("more", result.more()).add("count", result.count());
     }
 
     @Override

@@ -7,11 +7,15 @@ import io.cornerstone.client.kv.KeyValue;
 
 /** The fields format: one field per line, with its quoted name, a colon and its value. */
 public final class Fields {
-  private final StringBuilder text = new StringBuilder();
+  private final Output out;
+
+  Fields(Output out) {
+    this.out = out;
+  }
 
   /** Adds a value without quotes. */
   public Fields add(String name, Object value) {
-    text.append('"').append(name).append("\" : ").append(value).append('\n');
+    out.write('"' + name + "\" : " + value + "\n");
     return this;
   }
 
@@ -50,12 +54,7 @@ public final class Fields {
 
   /** Adds an empty line, which ends each record of a list. */
   public Fields blank() {
-    text.append('\n');
+    out.write("\n");
     return this;
-  }
-
-  @Override
-  public String toString() {
-    return text.toString();
   }
 }

@@ -1,8 +1,8 @@
 package io.cornerstone.cli.ctl.print;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The output formats. */
 public enum Form {
@@ -24,32 +24,26 @@ public enum Form {
   /**
    * Formats a response, with a line end after it.
    *
-   * @param text receives the simple format, and tells whether {@code --hex} is set
+   * @param sink receives the output in parts
    * @throws IllegalArgumentException if this is the table format and the response has no table
    */
-  public byte[] show(View view, Text text) {
-    return switch (this) {
-      case SIMPLE -> {
-        view.simple(text);
-        yield text.toByteArray();
+  public void show(View view, Text.Style style, Consumer<byte[]> sink) {
+    Output out = new Output(sink);
+    switch (this) {
+      case SIMPLE -> view.simple(new Text(out, style));
+      case JSON -> {
+        view.writeJson(out, style.isHex());
+        out.write("\n");
       }
-      case JSON -> bytes((text.isHex() ? view.hexJson() : view.json()) + "\n");
-      case FIELDS -> {
-        Fields fields = new Fields();
-        view.fields(fields);
-        yield bytes(fields.toString());
-      }
+      case FIELDS -> view.fields(new Fields(out));
       case TABLE -> {
         if (!(view instanceof TableView rows)) {
           throw new IllegalArgumentException("no table for " + view);
         }
-        yield bytes(rows.table().toString());
+        out.write(rows.table().toString());
       }
-    };
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
+    }
+    out.flush();
   }
 
   /** Returns the name of the format on the command line. */

@@ -71,6 +71,26 @@ public final class Json {
     return this;
   }
 
+  /**
+   * Writes one object with these fields, an array of key-value pairs unless there are none, and the
+   * fields of {@code rest}. Only one pair at a time is formatted.
+   */
+  public void writeWith(String name, List<KeyValue> kvs, Json rest, Output out) {
+    out.write(text.toString());
+    String separator = text.length() > 1 ? "," : "";
+    if (!kvs.isEmpty()) {
+      String before = separator + quoted(name) + ":[";
+      for (KeyValue kv : kvs) {
+        out.write(before);
+        out.write(of(kv).toString());
+        before = ",";
+      }
+      out.write("]");
+      separator = ",";
+    }
+    out.write(rest.text.length() > 1 ? separator + rest.toString().substring(1) : "}");
+  }
+
   /** Returns the fields of a header as an object. */
   public static Json of(Header header) {
     return new Json().addHeader(header);

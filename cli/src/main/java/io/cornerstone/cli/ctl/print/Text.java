@@ -3,13 +3,11 @@ package io.cornerstone.cli.ctl.print;
 import io.cornerstone.cli.ctl.text.HexText;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /** The simple format. Keys and values are written as the bytes that they are. */
 public final class Text {
-  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  private final Output out;
   private final boolean isHex;
   private final boolean valuesOnly;
 
@@ -17,19 +15,18 @@ public final class Text {
    * @param isHex whether keys and values are written in hexadecimal
    * @param valuesOnly whether keys are omitted
    */
-  public Text(boolean isHex, boolean valuesOnly) {
-    this.isHex = isHex;
-    this.valuesOnly = valuesOnly;
-  }
+  public record Style(boolean isHex, boolean valuesOnly) {}
 
-  boolean isHex() {
-    return isHex;
+  Text(Output out, Style style) {
+    this.out = out;
+    this.isHex = style.isHex();
+    this.valuesOnly = style.valuesOnly();
   }
 
   /** Adds a line. */
   public Text line(String line) {
-    bytes.writeBytes(line.getBytes(StandardCharsets.UTF_8));
-    bytes.write('\n');
+    out.write(line);
+    out.write("\n");
     return this;
   }
 
@@ -43,8 +40,8 @@ public final class Text {
     if (isHex) {
       return line(HexText.of(line));
     }
-    bytes.writeBytes(line.toByteArray());
-    bytes.write('\n');
+    out.write(line.toByteArray());
+    out.write("\n");
     return this;
   }
 
@@ -54,9 +51,5 @@ public final class Text {
       line(kv.key());
     }
     return line(kv.value());
-  }
-
-  public byte[] toByteArray() {
-    return bytes.toByteArray();
   }
 }

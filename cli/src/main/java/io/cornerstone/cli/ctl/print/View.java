@@ -13,6 +13,11 @@ public interface View {
     return json();
   }
 
+  /** Writes the JSON format. A response that can be large does so in parts. */
+  default void writeJson(Output out, boolean isHex) {
+    out.write(isHex ? hexJson() : json());
+  }
+
   /** Writes the fields format. */
   void fields(Fields fields);
 }

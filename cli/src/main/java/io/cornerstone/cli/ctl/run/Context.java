@@ -145,16 +145,16 @@ public final class Context implements AutoCloseable {
 
   /** Prints a response in the selected format. */
   public void show(View view) {
-    show(view, new Text(options.isHex(), false));
+    show(view, new Text.Style(options.isHex(), false));
   }
 
-  /** As {@link #show(View)}, with {@code text} for the simple format. */
-  public void show(View view, Text text) {
+  /** As {@link #show(View)}, with a style for the simple format. */
+  public void show(View view, Text.Style style) {
     Form form = options.form();
     if (form == Form.TABLE && !(view instanceof TableView)) {
       throw notSupported(form);
     }
-    print(form.show(view, text));
+    form.show(view, style, this::print);
   }
 
   /** Writes to the output and flushes it. */

@@ -7,8 +7,10 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Header;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Checks the output formats. */
@@ -38,12 +40,40 @@ class PrintTest {
 
   @Test
   void simpleTextKeepsBytes() {
-    assertThat(new Text(false, false).kv(KV).toByteArray())
+    assertThat(simple(false, false, text -> text.kv(KV)))
         .isEqualTo(new byte[] {'k', '\n', (byte) 0xff, '\n', '\n'});
-    assertThat(new Text(true, true).kv(KV).toByteArray())
+    assertThat(simple(true, true, text -> text.kv(KV)))
         .isEqualTo("\\xff\\x0a\n".getBytes(StandardCharsets.UTF_8));
-    assertThat(new Text(false, false).line("100%").toByteArray())
+    assertThat(simple(false, false, text -> text.line("100%")))
         .isEqualTo("100%\n".getBytes(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void jsonInPartsEqualsJsonAsAWhole() {
+    for (int field = 0; field < 4; field++) {
+      boolean hasFirst = field % 2 == 1;
+      boolean hasLast = field / 2 == 1;
+      for (List<KeyValue> kvs : List.of(List.<KeyValue>of(), List.of(KV), List.of(KV, KV))) {
+        Json first = new Json().add("a", hasFirst);
+        byte[] parts =
+            written(out -> first.writeWith("kvs", kvs, new Json().add("z", hasLast), out));
+
+        assertThat(first.add("kvs", kvs.stream().map(Json::of).toList()).add("z", hasLast))
+            .hasToString(new String(parts, StandardCharsets.UTF_8));
+      }
+    }
+  }
+
+  private static byte[] simple(boolean isHex, boolean valuesOnly, Consumer<Text> write) {
+    return written(out -> write.accept(new Text(out, new Text.Style(isHex, valuesOnly))));
+  }
+
+  private static byte[] written(Consumer<Output> write) {
+    ByteArrayOutputStream all = new ByteArrayOutputStream();
+    Output out = new Output(all::writeBytes);
+    write.accept(out);
+    out.flush();
+    return all.toByteArray();
   }
 
   @Test
