@@ -112,7 +112,9 @@ public final class ClientConfig {
 
   /** Runs when a client connects, since a program may set endpoints and TLS in any order. */
   void requireTlsUsed() {
-    PlainEndpoints.requireTlsUsed(endpoints, endpointsName, tlsNames);
+    if (!tlsNames.isEmpty()) { // A plain client need not load that class.
+      PlainEndpoints.requireTlsUsed(endpoints, endpointsName, tlsNames);
+    }
   }
 
   /**

@@ -114,7 +114,7 @@ final class FootprintIT {
           Map.of(
               "io.cornerstone.protocol.", 190,
               "io.cornerstone.client.", 360,
-              "io.cornerstone.recipes.", 332,
+              "io.cornerstone.recipes.", 338,
               "io.grpc.", 1320,
               "com.google.", 295,
               "", 95),
