@@ -64,7 +64,7 @@ class SystemdIT {
     String cluster = " --initial-cluster=default=http://PEER,b=http://127.0.0.1:" + FreePorts.one();
     try (MainProcess member =
         new MainProcess(directory, MainProcess.MEMBER + cluster, listen(false))) {
-      member.awaitOutput("candidate");
+      member.awaitOutput("waits until a quorum");
       assertThat(member.stop()).isZero();
       assertThat(poll()).isEmpty();
     }
