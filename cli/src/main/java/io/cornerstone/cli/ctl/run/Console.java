@@ -99,6 +99,13 @@ public final class Console {
     }
   }
 
+  /** Runs code that prints several parts, with no output of another thread between them. */
+  void printTogether(Runnable parts) {
+    synchronized (out) {
+      parts.run();
+    }
+  }
+
   /** Tells a lost reader from a full disk, which must not end a watch or the renewal of a lease. */
   private static boolean isOutputPiped() {
     try {

@@ -154,7 +154,7 @@ public final class Context implements AutoCloseable {
     if (form == Form.TABLE && !(view instanceof TableView)) {
       throw notSupported(form);
     }
-    form.show(view, style, this::print);
+    console.printTogether(() -> form.show(view, style, this::print));
   }
 
   /** Writes to the output and flushes it. */
