@@ -278,7 +278,10 @@ class ImportIT {
     ConfigurableApplicationContext context =
         start("cornerstone:config/shop.yaml,optional:cornerstone:config/shop/");
 
-    for (String bad : List.of("shop: [", "shop.limit 8", "shop.limit: many")) {
+    String cycle = "shop.limit: 8\na: &a {b: *a}";
+    String repeated =
+        "shop.limit: 8\na: &a [%s]\nb: [%s]".formatted("1,".repeat(200), "*a,".repeat(200));
+    for (String bad : List.of("shop: [", "shop.limit 8", "shop.limit: many", cycle, repeated)) {
       cluster.put("config/shop.yaml", bad);
       awaitRefresh(context);
       assertThat(context.getEnvironment().getProperty("shop.limit")).isEqualTo("7");
