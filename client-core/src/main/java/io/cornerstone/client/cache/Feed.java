@@ -16,6 +16,7 @@ import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.keys.CopyCheck;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.protocol.EtcdError;
@@ -239,7 +240,7 @@ final class Feed {
         return;
       }
       if (isConnected) {
-        sink.resumed(own.isDone() ? own.join().nextRevision() - 1 : 0);
+        sink.resumed(own.isDone() ? Waiting.join(own).nextRevision() - 1 : 0);
       } else {
         String lost = "the connection that served the watch was lost";
         sink.stale(new EtcdException(StatusCode.UNAVAILABLE, null, lost));
