@@ -223,15 +223,18 @@ class WorkContextIT {
     assertThat(work.several(List.of("c", "d"), again).get()).isEqualTo("true true");
     assertThat(APP.isTaken("d")).isFalse();
 
-    CompletableFuture<String> later =
+    // In a list, since a method that returned the future would keep its lock for it.
+    List<CompletableFuture<String>> later =
         work.blocking(
             "c",
             () -> {
               long token = CurrentHold.get("c").fencingToken();
-              return work.several(
-                  List.of("c"), () -> "later: " + (CurrentHold.get("c").fencingToken() > token));
+              return List.of(
+                  work.several(
+                      List.of("c"),
+                      () -> "later: " + (CurrentHold.get("c").fencingToken() > token)));
             });
-    assertThat(later.get()).isEqualTo("later: true");
+    assertThat(later.get(0).get()).isEqualTo("later: true");
   }
 
   @Test
