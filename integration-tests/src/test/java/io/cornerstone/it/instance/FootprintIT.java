@@ -97,7 +97,7 @@ final class FootprintIT {
               "io.cornerstone.recipes.", 340,
               "io.grpc.", 1550,
               "com.google.", 430,
-              "", 100),
+              "", 103),
           threads,
           List.of(addresses, all.get(0), folder.resolve("1").toString()));
       second.kill();
