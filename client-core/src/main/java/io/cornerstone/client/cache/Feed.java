@@ -5,7 +5,6 @@ import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
-import io.cornerstone.client.internal.callback.Delays;
 import io.cornerstone.client.internal.history.HistoryBound;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
@@ -15,17 +14,18 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.Completions;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.keys.CopyCheck;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Feed {
   private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
-  private static final long RETRY_PAUSE_MILLIS = 200;
-  private static final long NO_ROOM_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
+  private static final Duration NO_ROOM_PAUSE = Duration.ofSeconds(3);
 
   private final Keyspace keyspace;
   private final KeyRange range;
@@ -80,9 +80,7 @@ final class Feed {
     this.range = range;
     this.options = options;
     this.sink = sink;
-    this.retries =
-        Delays.after(
-            TimeUnit.MILLISECONDS.toNanos(RETRY_PAUSE_MILLIS), keyspace.callbackExecutor());
+    this.retries = Environment.of(keyspace).delayed(RETRY_PAUSE);
     this.events = new Events();
   }
 
@@ -270,7 +268,7 @@ final class Feed {
         sink.gap(new EtcdException(StatusCode.RESOURCE_EXHAUSTED, null, refused.reason()));
         watcher = null;
         LOG.warn("the cache has no watcher, and lists again after a pause: {}", refused.reason());
-        Delays.after(NO_ROOM_PAUSE_NANOS, keyspace.callbackExecutor()).execute(Feed.this::list);
+        Environment.of(keyspace).after(NO_ROOM_PAUSE, Feed.this::list);
       } else if (end instanceof WatchEnd.Closed) {
         sink.closed();
       } else {

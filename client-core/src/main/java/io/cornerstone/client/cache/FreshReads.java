@@ -5,9 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
-import io.cornerstone.client.Registration;
 import io.cornerstone.client.internal.callback.ClientFuture;
-import io.cornerstone.client.internal.callback.Delays;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
@@ -126,12 +124,7 @@ final class FreshReads<V> {
   private <R> CompletableFuture<R> limited(ClientFuture<R> result) {
     String late =
         "the cache did not reach the requested freshness within " + Durations.text(timeout);
-    Registration timer =
-        Delays.timer(
-            timeout,
-            result.defaultExecutor(),
-            () -> result.fail(new EtcdException(StatusCode.DEADLINE_EXCEEDED, null, late)));
-    result.whenComplete((answer, failure) -> timer.close());
-    return result;
+    return result.limit(
+        timeout, () -> result.fail(new EtcdException(StatusCode.DEADLINE_EXCEEDED, null, late)));
   }
 }

@@ -141,8 +141,8 @@ public final class GrpcClient implements Client, LastingData.Source {
   /**
    * Starts a client in another environment.
    *
-   * @param callbacks the callback executor; see {@link
-   *     io.cornerstone.client.internal.callback.Delays} for its time
+   * @param callbacks the callback executor, which is the {@link
+   *     io.cornerstone.internal.environment.Environment} of the client
    */
   public static GrpcClient start(ClientConfig config, Env env, Executor callbacks) {
     return start(config, env, callbacks, new OwnThreads(), null);

@@ -61,7 +61,7 @@
  * </ul>
  *
  * <p>{@code env} is all that a client needs of the outside: clocks, the loop, randomness, and the
- * network. Code that has only the callback executor gets delays from {@code callback.Delays}. The
+ * network. Code that has only the callback executor gets its time from {@code Environment}. The
  * simulation replaces both.
  *
  * <h2>On top of the API</h2>

@@ -1,7 +1,8 @@
 package io.cornerstone.client.stm;
 
-import io.cornerstone.client.internal.callback.Delays;
+import io.cornerstone.client.internal.callback.Redirect;
 import io.cornerstone.internal.environment.TimeLimits;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
@@ -25,7 +26,7 @@ interface ConflictBackoff {
       synchronized (random) {
         nanos = random.nextLong(boundNanos(conflicts, options) + 1);
       }
-      Delays.after(nanos, executor).execute(task);
+      Redirect.delayed(Duration.ofNanos(nanos), executor).execute(task);
     };
   }
 

@@ -5,14 +5,13 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Keyspace;
-import io.cornerstone.client.internal.callback.Delays;
 import io.cornerstone.client.internal.stm.Nesting;
 import io.cornerstone.client.txn.Guard;
+import io.cornerstone.internal.environment.Environment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -78,8 +77,8 @@ public final class Stm {
 
   /** Transactions on the keys of a client or a view, with {@link StmOptions#DEFAULT}. */
   public static Stm of(Keyspace keyspace) {
-    Executor executor = requireNonNull(keyspace, "keyspace").callbackExecutor();
-    return new Stm(keyspace, StmOptions.DEFAULT, ConflictBackoff.random(Delays.random(executor)));
+    Environment environment = Environment.of(requireNonNull(keyspace, "keyspace"));
+    return new Stm(keyspace, StmOptions.DEFAULT, ConflictBackoff.random(environment.random()));
   }
 
   /** Same as {@link #of(Keyspace)}; for compiled programs that link to this signature. */

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
-import io.cornerstone.client.internal.callback.Delays;
+import io.cornerstone.client.internal.callback.Redirect;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.kv.PutAllException;
@@ -12,7 +12,6 @@ import io.cornerstone.client.lease.Leases;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.watch.Watch;
-import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.text.Durations;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -194,7 +193,7 @@ public final class RevisionGuard implements Keyspace {
   }
 
   Executor pausing() {
-    return Delays.after(TimeLimits.nanos(pause), callbackExecutor());
+    return Redirect.delayed(pause, callbackExecutor());
   }
 
   void sawRead(long revision) {

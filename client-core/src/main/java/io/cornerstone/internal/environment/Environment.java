@@ -12,8 +12,9 @@ import java.util.concurrent.ThreadFactory;
 import java.util.random.RandomGenerator;
 
 /**
- * The time, the randomness and the threads of the recipes. The system has one implementation and a
- * simulation another, and a recipe runs the same code on both.
+ * The time, the randomness and the threads of the recipes, and of the parts of the client that
+ * stand on its API. The system has one implementation and a simulation another, and the same code
+ * runs on both.
  *
  * <p>The callback executor of a client is its environment. So it also reaches the recipes through
  * each view and wrapper of that client.
@@ -62,6 +63,11 @@ public interface Environment extends Executor {
   @CanIgnoreReturnValue
   default Registration after(Duration delay, Runnable task) {
     return timer(delay, () -> execute(task));
+  }
+
+  /** Returns an executor that runs each task as {@link #after} does. */
+  default Executor delayed(Duration delay) {
+    return task -> after(delay, task);
   }
 
   /** Runs each task at once on a daemon thread, where it may block. Needs no shutdown. */

@@ -1,11 +1,13 @@
 package io.cornerstone.client.internal.callback;
 
+import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Completions;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.internal.environment.WaiterFuture;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -109,26 +111,25 @@ public final class ClientFuture<T> extends WaiterFuture<T> {
     return completed;
   }
 
-  /** Follows the time of the callback executor, see {@link Delays}. */
   @Override
   public CompletableFuture<T> orTimeout(long timeout, TimeUnit unit) {
-    return callbacks instanceof ScheduledExecutorService timer
-        ? limit(timer, timeout, unit, () -> completeExceptionally(new TimeoutException()))
-        : super.orTimeout(timeout, unit);
+    return limit(
+        Duration.ofNanos(unit.toNanos(timeout)),
+        () -> completeExceptionally(new TimeoutException()));
   }
 
-  /** Follows the time of the callback executor, see {@link Delays}. */
   @Override
   public CompletableFuture<T> completeOnTimeout(T value, long timeout, TimeUnit unit) {
-    return callbacks instanceof ScheduledExecutorService timer
-        ? limit(timer, timeout, unit, () -> complete(value))
-        : super.completeOnTimeout(value, timeout, unit);
+    return limit(Duration.ofNanos(unit.toNanos(timeout)), () -> complete(value));
   }
 
-  private CompletableFuture<T> limit(
-      ScheduledExecutorService timer, long timeout, TimeUnit unit, Runnable whenLate) {
-    Future<?> late = timer.schedule(whenLate, timeout, unit);
-    CompletableFuture<T> unused = whenComplete((value, failure) -> late.cancel(false));
+  /** Runs a task if this future is not done in time, on the clock of the client's environment. */
+  public CompletableFuture<T> limit(Duration timeout, Runnable whenLate) {
+    if (!isDone()) {
+      Registration late =
+          Environment.around(callbacks).timer(timeout, () -> TimerThread.runOutside(whenLate));
+      var unused = whenComplete((value, failure) -> late.close());
+    }
     return this;
   }
 

@@ -1,6 +1,9 @@
 package io.cornerstone.client.internal.callback;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.TimerThread;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,14 @@ public record Redirect(Executor callbacks, Executor target) {
     Redirect before = CURRENT.get();
     CURRENT.set(this);
     return () -> CURRENT.set(before);
+  }
+
+  /** As {@link Environment#delayed}, for the next step of a call that this thread has started. */
+  public static Executor delayed(Duration delay, Executor callbacks) {
+    Environment environment = Environment.around(callbacks);
+    Executor target = resolve(callbacks);
+    return task ->
+        environment.timer(delay, () -> TimerThread.runOutside(() -> target.execute(task)));
   }
 
   /** Returns the executor that takes the place of this one on the calling thread. */

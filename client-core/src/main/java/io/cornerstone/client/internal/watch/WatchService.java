@@ -2,17 +2,17 @@ package io.cornerstone.client.internal.watch;
 
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.KeyRange;
-import io.cornerstone.client.internal.callback.Delays;
 import io.cornerstone.client.internal.history.History;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.WatchOptions;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.environment.Environment;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +27,7 @@ public final class WatchService {
   private static final int SHARING = 100;
 
   /** The pause between two attempts of a list. Each attempt has retries of its own. */
-  private static final long LIST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+  private static final Duration LIST_PAUSE = Duration.ofMillis(200);
 
   private final Transport transport;
   private final Kv kv;
@@ -156,7 +156,7 @@ public final class WatchService {
 
     @Override
     public Executor later() {
-      return Delays.after(LIST_PAUSE_NANOS, transport.callbacks());
+      return Environment.around(transport.callbacks()).delayed(LIST_PAUSE);
     }
   }
 }
