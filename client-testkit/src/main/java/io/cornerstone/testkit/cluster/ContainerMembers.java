@@ -1,6 +1,7 @@
 package io.cornerstone.testkit.cluster;
 
 import io.cornerstone.testkit.container.ContainerEngine;
+import io.cornerstone.testkit.host.Cleanup;
 import io.cornerstone.testkit.host.Ports;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +86,7 @@ final class ContainerMembers implements MemberGroup {
   /** Removes the containers and their network. Idempotent. */
   @Override
   public void close() {
-    MemberGroup.forAll(members, ContainerMember::deleteData);
+    Cleanup.forAll(members, ContainerMember::deleteData);
     engine.removeNetwork(network);
   }
 }

@@ -12,6 +12,7 @@ import io.cornerstone.testkit.event.EventLog;
 import io.cornerstone.testkit.fault.Fault;
 import io.cornerstone.testkit.fault.Link;
 import io.cornerstone.testkit.history.Timeline;
+import io.cornerstone.testkit.host.Cleanup;
 import io.cornerstone.testkit.seam.FaultyDisk;
 import io.cornerstone.testkit.wire.Effect;
 import io.cornerstone.testkit.wire.Lane;
@@ -121,8 +122,7 @@ public final class Faults implements Timeline.Source {
   /** The members record what happens to them, since a test can also stop them directly. */
   private Fault each(TestMember[] members, Consumer<TestMember> action) {
     List<TestMember> all = List.of(members);
-    Fault fault =
-        active.add(Phase.MEMBERS, all, () -> MemberGroup.forAll(all, active::recover), null);
+    Fault fault = active.add(Phase.MEMBERS, all, () -> Cleanup.forAll(all, active::recover), null);
     try {
       all.forEach(action);
     } catch (RuntimeException e) {

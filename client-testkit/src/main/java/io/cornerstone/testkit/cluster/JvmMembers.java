@@ -5,6 +5,7 @@ import io.cornerstone.server.ClusterConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.testkit.host.Cleanup;
 import io.cornerstone.testkit.host.Directories;
 import io.cornerstone.testkit.host.Fronts;
 import io.cornerstone.testkit.host.JvmFlags;
@@ -138,7 +139,7 @@ final class JvmMembers implements MemberGroup {
   @Override
   public void close() {
     try {
-      MemberGroup.forAll(members, JvmMember::kill); // Faster than handing over the leadership.
+      Cleanup.forAll(members, JvmMember::kill); // Faster than handing over the leadership.
     } finally {
       members.forEach(
           member -> MemberAddress.spellingsOf(member.endpoint()).forEach(RunningTime::forget));

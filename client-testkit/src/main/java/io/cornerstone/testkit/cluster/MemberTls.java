@@ -3,6 +3,7 @@ package io.cornerstone.testkit.cluster;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.TlsConfig;
+import io.cornerstone.testkit.host.MemberAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,13 +18,8 @@ import java.util.Map;
 final class MemberTls {
   private MemberTls() {}
 
-  /** Returns an {@code http} URL as {@code https}. */
-  static String encrypted(String url) {
-    return url.replace("http://", "https://");
-  }
-
   private static List<URI> encrypted(List<URI> urls) {
-    return urls.stream().map(url -> URI.create(encrypted(url.toString()))).toList();
+    return urls.stream().map(url -> URI.create(MemberAddress.encrypted(url.toString()))).toList();
   }
 
   /** Changes the flags of a process. */
@@ -38,7 +34,7 @@ final class MemberTls {
     flags.add("--peer-client-cert-auth");
     for (String flag : plain) {
       boolean hasUrls = flag.matches("--(listen|advertise|initial)-.*(urls|cluster)=.*");
-      flags.add(hasUrls && !flag.contains("-metrics-") ? encrypted(flag) : flag);
+      flags.add(hasUrls && !flag.contains("-metrics-") ? MemberAddress.encrypted(flag) : flag);
     }
     return flags;
   }

@@ -3,6 +3,7 @@ package io.cornerstone.testkit.cluster;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.MemberAddRequest;
+import io.cornerstone.testkit.host.Cleanup;
 import io.cornerstone.testkit.host.MemberAddress;
 import io.cornerstone.testkit.host.StandaloneJar;
 import io.cornerstone.testkit.tap.ClientTap;
@@ -121,7 +122,7 @@ public final class ProcessCluster implements AutoCloseable {
    */
   public ServerProcess addMember(BiConsumer<String, String> announce) {
     MemberAddress address = nextAddress();
-    announce.accept(address.name(), binary.url(address.peerUrl()));
+    announce.accept(address.name(), ServerProcess.url(binary, address.peerUrl()));
     addresses.add(address);
     ServerProcess member = prepare(address, List.of("--initial-cluster-state=existing"));
     members.add(member);
@@ -229,6 +230,6 @@ public final class ProcessCluster implements AutoCloseable {
   @Override
   public void close() {
     ClientTap.clusterClosed(endpointsEver);
-    MemberGroup.forAll(members, ServerProcess::close);
+    Cleanup.forAll(members, ServerProcess::close);
   }
 }

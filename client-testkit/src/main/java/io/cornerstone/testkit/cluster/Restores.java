@@ -3,6 +3,7 @@ package io.cornerstone.testkit.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.internal.environment.Waiting;
+import io.cornerstone.testkit.host.Cleanup;
 import io.cornerstone.testkit.host.Directories;
 import io.cornerstone.testkit.tap.LoginSwitches;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ final class Restores {
 
   /** Deletes the backups. */
   void close() {
-    MemberGroup.forAll(backups, backup -> Directories.delete(backup.directory()));
+    Cleanup.forAll(backups, backup -> Directories.delete(backup.directory()));
   }
 
   private static void deleteData(TestMember member) {

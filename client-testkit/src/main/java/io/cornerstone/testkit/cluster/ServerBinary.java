@@ -35,11 +35,6 @@ public record ServerBinary(String label, List<String> command, boolean hasTls) {
     return new ServerBinary(label, command, true);
   }
 
-  /** Returns the URL of a member, which is {@code https} with TLS. */
-  String url(String plain) {
-    return hasTls ? MemberTls.encrypted(plain) : plain;
-  }
-
   /** Returns an executable jar, run by the JVM of the caller. */
   public static ServerBinary jar(Path jar) {
     List<String> command = new ArrayList<>();

@@ -97,23 +97,28 @@ public final class ServerProcess implements AutoCloseable {
         || message.contains("only one usage of each socket address"); // etcd on Windows.
   }
 
+  /** Returns the URL of a member, which is {@code https} with TLS. */
+  static String url(ServerBinary binary, String plain) {
+    return binary.hasTls() ? MemberAddress.encrypted(plain) : plain;
+  }
+
   public String name() {
     return address.name();
   }
 
   /** Returns the URL that the member advertises to clients. */
   String clientFrontUrl() {
-    return binary.url(address.clientFrontUrl());
+    return url(binary, address.clientFrontUrl());
   }
 
   /** Returns the URL that the member advertises to the other members. */
   String peerFrontUrl() {
-    return binary.url(address.peerFrontUrl());
+    return url(binary, address.peerFrontUrl());
   }
 
   /** Returns the client URL, whether the process is running or not. */
   public URI clientUrl() {
-    return URI.create(binary.url(address.clientUrl()));
+    return URI.create(url(binary, address.clientUrl()));
   }
 
   /** Returns the flags of every start. */

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * Checks whether a history is linearizable: whether each operation can have taken effect at one
  * moment between its begin and its end, so that a model explains all results.
  */
-public final class Linearizability {
+final class Linearizability {
   private static final int STATES_MAX = 1_000_000;
   private static final Duration REDUCTION_MAX = Duration.ofSeconds(5);
 
@@ -28,7 +28,7 @@ public final class Linearizability {
    *
    * @param limit the time after which to give up
    */
-  public static <S, I> Verdict check(Model<S, I> model, List<Call<I>> calls, Duration limit) {
+  static <S, I> Verdict check(Model<S, I> model, List<Call<I>> calls, Duration limit) {
     long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(limit);
     Map<Object, List<Call<I>>> parts =
         calls.stream()

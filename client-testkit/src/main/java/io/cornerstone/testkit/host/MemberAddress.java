@@ -70,4 +70,9 @@ public record MemberAddress(
     flags.add("--initial-cluster=" + initialCluster);
     return flags;
   }
+
+  /** Returns an {@code http} URL as {@code https}. */
+  public static String encrypted(String url) {
+    return url.replace("http://", "https://");
+  }
 }

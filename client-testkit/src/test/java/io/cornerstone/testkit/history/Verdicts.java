@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.testkit.history.Timeline.Bar;
 import io.cornerstone.testkit.history.Timeline.Mark;
+import java.time.Duration;
 import java.util.List;
 
 /** Assertions on the answers of checks. */
 public final class Verdicts {
   private Verdicts() {}
+
+  /** Checks calls that no history has recorded. */
+  public static <S, I> Verdict of(Model<S, I> model, List<Call<I>> calls) {
+    return Linearizability.check(model, calls, Duration.ofSeconds(60));
+  }
 
   public static void assertExplained(Verdict verdict) {
     if (verdict instanceof Verdict.Unexplained unexplained) {

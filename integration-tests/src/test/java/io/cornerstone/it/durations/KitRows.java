@@ -16,7 +16,6 @@ import io.cornerstone.testkit.fault.Fault;
 import io.cornerstone.testkit.fault.FaultProxy;
 import io.cornerstone.testkit.fault.Link;
 import io.cornerstone.testkit.history.History;
-import io.cornerstone.testkit.history.Linearizability;
 import io.cornerstone.testkit.history.Model;
 import io.cornerstone.testkit.history.Verdict;
 import io.cornerstone.testkit.history.client.ClientHistory;
@@ -90,11 +89,6 @@ record KitRows(Rows rows) {
     rows.add(
         "History.verdict(Duration)",
         time -> assertThat(history().verdict(time)).isInstanceOf(Verdict.Explained.class));
-    rows.add(
-        "Linearizability.check(Model, List, Duration)",
-        time ->
-            assertThat(Linearizability.check(sum(), history().calls(), time))
-                .isInstanceOf(Verdict.Explained.class));
     rows.simulated(
         "ClientHistory.verdict(Duration)",
         (rig, time) -> {

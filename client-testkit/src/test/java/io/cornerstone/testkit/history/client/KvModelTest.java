@@ -11,10 +11,9 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.testkit.history.Call;
-import io.cornerstone.testkit.history.Linearizability;
 import io.cornerstone.testkit.history.Outcome;
 import io.cornerstone.testkit.history.Verdict;
-import java.time.Duration;
+import io.cornerstone.testkit.history.Verdicts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -26,7 +25,7 @@ class KvModelTest {
   private static final int OPERATIONS = 40;
 
   private static Verdict check(List<Call<Op>> calls) {
-    return Linearizability.check(new KvModel(), calls, Duration.ofSeconds(60));
+    return Verdicts.of(new KvModel(), calls);
   }
 
   private static Op operation(SplittableRandom random) {
