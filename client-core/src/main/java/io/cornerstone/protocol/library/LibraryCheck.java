@@ -85,7 +85,7 @@ public final class LibraryCheck {
             .map(JarVersion::toString)
             .orElse("another version");
     return Optional.of(
-        "Cornerstone needs protobuf-java 3.25.x, or 4.28 or newer, but found "
+        "Cornerstone needs protobuf-java 3.25.x, or 4.x from 4.28, but found "
             + found
             + ": import com.google.protobuf:protobuf-bom with such a version, and remove other"
             + " protobuf versions from the build");

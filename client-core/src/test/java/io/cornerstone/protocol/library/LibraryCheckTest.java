@@ -84,6 +84,8 @@ class LibraryCheckTest {
     assertThat(check.findProblem().orElseThrow()).contains("protobuf-java 3.21.12", "protobuf-bom");
     protobuf("protobuf-java-4.26.1", "Message", "MapFieldReflectionAccessor");
     assertThat(check.findProblem().orElseThrow()).contains("protobuf-java 4.26.1");
+    protobuf("protobuf-java-5.34.0", "Message", "MapFieldReflectionAccessor");
+    assertThat(check.findProblem().orElseThrow()).contains("4.x from 4.28").doesNotContain("newer");
     protobuf("merged", "Message", "GeneratedMessageV3");
     assertThat(check.findProblem().orElseThrow()).contains("found another version");
   }
