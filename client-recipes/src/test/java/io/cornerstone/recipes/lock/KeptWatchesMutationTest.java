@@ -15,9 +15,9 @@ class KeptWatchesMutationTest extends PlantedBugs {
         List.of(
             new Mutation(
                 "a remembered deletion from before the read counts",
-                SOURCES + "QueuePosition.java",
+                SOURCES + "PositionRule.java",
                 "event.modRevision() > readAt() && !isRival",
-                "(!event.key().equals(own.key()) || event.modRevision() > readAt()) && !isRival"),
+                "(!event.key().equals(ownKey) || event.modRevision() > readAt()) && !isRival"),
             new Mutation(
                 "a forgotten event leaves no gap",
                 SOURCES + "KeptWatches.java",
@@ -25,8 +25,8 @@ class KeptWatchesMutationTest extends PlantedBugs {
                 ""),
             new Mutation(
                 "a postponed read never follows",
-                SOURCES + "QueuePosition.java",
-                "missed > 0 && postponedRead == null",
-                "false")));
+                SOURCES + "PositionRule.java",
+                "missed > 0 ? Next.START_OVER_SOON",
+                "false ? Next.START_OVER_SOON")));
   }
 }

@@ -3,69 +3,47 @@ package io.cornerstone.recipes.internal.contention;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
-import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.internal.environment.WaiterFuture;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.contention.KeptWatches.Scope;
 import io.cornerstone.recipes.internal.contention.KeptWatches.Subscription;
 import io.cornerstone.recipes.internal.contention.KeptWatches.Update;
-import io.cornerstone.recipes.internal.layout.Subject;
-import io.cornerstone.recipes.internal.plumbing.Once;
+import io.cornerstone.recipes.internal.contention.PositionRule.Next;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.watch.KeyWatch;
-import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Follows one queue until it has room for a contender. Runs on the steps of the {@link Contender}.
- *
- * <p>Far from the front, it watches the keys that {@link Predecessors#keysToWatch} selects, and
- * reads again when one changes. Near the front, it watches all deletions in the queue. These arrive
- * in order and include its own key, so it needs no read once it knows all predecessors. No wait
- * depends on an action of another process, which may be dead.
- *
- * <p>A waiter for a lock moves from far to near one turn before its own. So its read overlaps with
- * that turn, and the hand-over takes one round trip: the release, and its event.
- *
- * <p>A rival also leaves if someone overwrites its key without the lease. That is rare, and puts
- * would double the events, so the watch includes them only after {@link #LONG_WAIT}.
- *
- * <p>Behind many holders, it keeps a {@link PredecessorCount} instead of their keys, if it can.
+ * Follows one queue until it has room for a contender. {@link PositionRule} decides each step; this
+ * class sends the reads, keeps the watchers and sets the timers. Runs on the steps of the {@link
+ * Contender}.
  *
  * <pre>
- * READING  few enough predecessors                          HAS_ROOM
- *          too many                                         WAITING
- * WAITING  enough of all predecessors deleted               HAS_ROOM
- *          other change that matters, or a gap in events    READING
- * any      close                                            CLOSED
+ * state             step of the rule       new state
+ * READING           ADMIT                  HAS_ROOM
+ *                   WAIT                   WAITING
+ *                   a read                 READING
+ * WAITING           ADMIT                  HAS_ROOM
+ *                   STAY, START_OVER_SOON  WAITING
+ *                   a read, MOVE_UP        READING
+ * any               (close)                CLOSED
  * </pre>
  */
 final class QueuePosition {
-  private static final Logger LOG = LoggerFactory.getLogger(QueuePosition.class);
-
-  /**
-   * The server scans all keys under the name for each request. From this many keys of other data
-   * on, that is worth a warning. A lower value would warn of names that cost little.
-   */
-  private static final int DATA_KEYS_TO_WARN = 1_000;
-
   /**
    * If the watcher has started a few revisions after the read, the watched keys have probably not
    * changed in between. The read that makes sure is delayed by this time, since an event is likely
@@ -97,9 +75,6 @@ final class QueuePosition {
     Executor answers();
   }
 
-  /** The subjects of the warnings so far. */
-  private record Warned(Once subjects) {}
-
   private enum State {
     READING,
     WAITING,
@@ -109,7 +84,8 @@ final class QueuePosition {
 
   private final SerialExecutor steps;
   private final Client client;
-  private final QueueRule rule;
+  private final QueueRule queue;
+  private final PositionRule rule;
   private final ContenderKey own;
   private final long createRevision;
   private final Owner owner;
@@ -118,56 +94,38 @@ final class QueuePosition {
   private final Map<Scope, Subscription> watches = new LinkedHashMap<>();
 
   private State state = State.READING;
-  private Predecessors predecessors;
-  private @Nullable PredecessorCount count; // If present, it replaces the predecessors.
-
-  /** Becomes false when a count has met a key that may be no rival. */
-  private boolean mayCount = true;
-
-  /** Whether this position watches all deletions in the queue, and not single keys. */
-  private boolean isNear;
-
-  /** Whether this position was far from the front at first, and has moved near since. */
-  private boolean hasMovedUp;
-
   private @Nullable Registration postponedRead;
   private @Nullable Registration longWaitTimer;
   private boolean isLongWait;
+  private boolean hasMovedUp;
   private boolean hasReadAgain;
 
   /**
    * @param createRevision that of the own key; 0 for a try that has no key yet
    */
   QueuePosition(
-      SerialExecutor steps, QueueRule rule, ContenderKey own, long createRevision, Owner owner) {
+      SerialExecutor steps, QueueRule queue, ContenderKey own, long createRevision, Owner owner) {
     this.steps = steps;
     this.client = own.session().client();
-    this.rule = rule;
+    this.queue = queue;
     this.own = own;
     this.createRevision = createRevision;
     this.owner = owner;
-    this.predecessors = new Predecessors(rule, own.key());
+    this.rule = new PositionRule(queue, own.key(), createRevision);
   }
 
   /** Starts with the result of {@link Predecessors#newest}, read without the own keys. */
   void start(GetResult firstPage, long readAt) {
-    predecessors.add(firstPage, readAt);
-    decide();
+    takeAfterRead(rule.start(firstPage, readAt));
   }
 
   /** Reads the predecessors anew. */
   void recheck() {
-    cancelPostponedRead();
-    if (count != null) {
-      readCount();
-    } else {
-      predecessors = predecessors.again();
-      read(readOwnKey().then(predecessors.newestBefore(createRevision)), this::onPage);
-    }
+    take(rule.startOver());
   }
 
   QueueRule rule() {
-    return rule;
+    return queue;
   }
 
   boolean hasRoom() {
@@ -176,7 +134,7 @@ final class QueuePosition {
 
   /** See {@link Predecessors#hasAmpleRoom}. */
   boolean hasAmpleRoom() {
-    return predecessors.hasAmpleRoom();
+    return rule.predecessors().hasAmpleRoom();
   }
 
   /** Whether the decision rests on a later state than that of the first page. */
@@ -186,7 +144,7 @@ final class QueuePosition {
 
   /** All keys that were created up to this revision are taken into account. */
   long readAt() {
-    return count != null ? count.readAt() : predecessors.readAt();
+    return rule.readAt();
   }
 
   void close() {
@@ -195,18 +153,47 @@ final class QueuePosition {
 
   /** The holder that this position waits for, if the reads have shown it. */
   Optional<KeyValue> holder() {
-    return state == State.WAITING ? predecessors.holder() : Optional.empty();
+    return state == State.WAITING ? rule.predecessors().holder() : Optional.empty();
+  }
+
+  private void take(Next step) {
+    switch (step) {
+      case ADMIT -> {
+        stop(State.HAS_ROOM);
+        owner.onRoom();
+      }
+      case WAIT -> {
+        owner.onBlocked();
+        if (state != State.CLOSED) {
+          await();
+        }
+      }
+      case STAY -> {}
+      case READ_FIRST_PAGE -> read(rule.readFirstPage(readOwnKey()), rule::onPage);
+      case READ_NEXT_PAGE -> read(rule.readNextPage(readOwnKey()), rule::onPage);
+      case READ_COUNT -> read(rule.readCount(readOwnKey()), rule::onCount);
+      case START_OVER_SOON -> {
+        if (postponedRead == null) {
+          postponedRead = steps.schedule(RECHECK_PAUSE, this::recheck);
+        }
+      }
+      case MOVE_UP -> moveUp();
+    }
+  }
+
+  private void takeAfterRead(Next step) {
+    if (step == Next.ADMIT || step == Next.WAIT) { // The reading is complete.
+      QueueWarnings.check(own.session(), queue, rule.predecessors());
+    }
+    take(step);
   }
 
   private Txn readOwnKey() {
     return client.txn().then(Op.get(own.key())).otherwise(Op.get(own.key()));
   }
 
-  private void readCount() {
-    read(PredecessorCount.read(readOwnKey(), rule, createRevision), this::onCount);
-  }
-
-  private void read(Txn reads, Consumer<TxnResult> next) {
+  private void read(Txn reads, Function<TxnResult, Next> decide) {
+    cancelPostponedRead();
     state = State.READING;
     hasReadAgain = true;
     steps.whenDone(
@@ -214,7 +201,7 @@ final class QueuePosition {
             client,
             () -> WaiterFuture.completeOn(owner.answers(), reads.commit()),
             owner::shouldAbort),
-        seen -> onRead(seen, next),
+        seen -> onRead(seen, decide),
         failure -> {
           if (state == State.READING) {
             owner.onFailure(failure);
@@ -222,7 +209,7 @@ final class QueuePosition {
         });
   }
 
-  private void onRead(TxnResult seen, Consumer<TxnResult> next) {
+  private void onRead(TxnResult seen, Function<TxnResult, Next> decide) {
     if (state != State.READING) {
       return;
     }
@@ -234,112 +221,30 @@ final class QueuePosition {
       owner.onFailure( // The others no longer wait for this contender.
           new HoldLostException("overwritten before it was held: " + own.key(), false));
     } else {
-      next.accept(seen);
+      takeAfterRead(decide.apply(seen));
     }
-  }
-
-  private void onCount(TxnResult seen) {
-    if (seen.succeeded()) {
-      count = new PredecessorCount(rule, createRevision, seen);
-      conclude();
-      return;
-    }
-    mayCount = false;
-    if (count == null) {
-      decide();
-    } else { // The pages have missed the deletions since the first count.
-      count = null;
-      recheck();
-    }
-  }
-
-  private void onPage(TxnResult seen) {
-    predecessors.add(seen);
-    decide();
-  }
-
-  private void decide() {
-    if (predecessors.isDecided()) {
-      conclude();
-    } else if (mayCount && predecessors.isWorthCounting()) {
-      readCount();
-    } else {
-      read(predecessors.next(readOwnKey()), this::onPage);
-    }
-  }
-
-  private boolean areFewEnough() {
-    return count != null ? count.areFewEnough() : predecessors.areFewEnough();
-  }
-
-  private void warnOfData() {
-    long keys = predecessors.scannedData();
-    if (keys >= DATA_KEYS_TO_WARN) {
-      String name = rule.subject().map(Subject::name).orElse(rule.ownPrefix().utf8());
-      if (isFirstWarning(name)) {
-        LOG.warn(
-            "each request for {} makes the server scan {} other keys under that name;"
-                + " use a name without data below it, such as locks/{}",
-            name,
-            keys,
-            name);
-      }
-    }
-  }
-
-  private boolean isFirstWarning(String subject) {
-    return SessionAccess.get()
-        .attachment(own.session(), Warned.class, () -> new Warned(new Once(100)))
-        .subjects()
-        .isFirst(subject);
-  }
-
-  private void conclude() {
-    warnOfData();
-    rule.differenceFrom(predecessors.known()).filter(this::isFirstWarning).ifPresent(LOG::warn);
-    if (areFewEnough()) {
-      reportRoom();
-    } else {
-      owner.onBlocked();
-      if (state != State.CLOSED) {
-        await();
-      }
-    }
-  }
-
-  private void reportRoom() {
-    stop(State.HAS_ROOM);
-    owner.onRoom();
   }
 
   private void await() {
     state = State.WAITING;
     hasReadAgain = true;
-    List<KeyValue> watched =
-        count != null ? List.of() : predecessors.keysToWatch(own::isOfSameProcess);
-    if (isLongWait && rule.permits() == 1 && count == null) { // Puts in the range may be data.
-      watched = List.of(predecessors.rivalToWatch());
-    }
-    isNear = watched.isEmpty();
-    boolean hasPuts = isLongWait || (!isNear && (rule.permits() > 1 || rule.readsValues()));
-    if (!hasPuts && longWaitTimer == null) {
+    PositionRule.Watch wanted = rule.watch(isLongWait, own::isOfSameProcess);
+    if (!wanted.hasPuts() && longWaitTimer == null) {
       longWaitTimer = steps.schedule(LONG_WAIT, this::beginLongWait);
     }
     watch(
-        isNear
-            ? List.of(new Scope(own.session(), rule.rivals(), hasPuts, count != null))
-            : watched.stream()
-                .map(kv -> new Scope(own.session(), KeyRange.single(kv.key()), hasPuts, false))
-                .toList());
+        wanted.ranges().stream()
+            .map(range -> new Scope(own.session(), range, wanted.hasPuts(), wanted.hasPrevKvs()))
+            .toList());
     takeUpdates();
   }
 
   private void beginLongWait() {
     isLongWait = true;
-    if (state == State.WAITING && count != null) {
-      recheck(); // Another watcher may remember deletions that the count has had already.
-    } else if (state == State.WAITING) {
+    if (state == State.WAITING && rule.toleratesRepeatedEvents()) {
       await();
+    } else if (state == State.WAITING) {
+      recheck();
     }
   }
 
@@ -357,7 +262,7 @@ final class QueuePosition {
 
   private void unwatch(Scope scope) {
     Subscription subscription = requireNonNull(watches.remove(scope));
-    if (hasMovedUp && scope.range().equals(rule.rivals())) {
+    if (hasMovedUp && scope.range().equals(queue.rivals())) {
       subscription.discard(); // In a long queue, it would receive the turns of all others.
     } else {
       subscription.close();
@@ -377,66 +282,18 @@ final class QueuePosition {
       if (update.end() != null) {
         unwatch(scope);
         KeyWatch.refusal(update.end()).ifPresentOrElse(owner::onFailure, this::recheck);
-      } else if (isNear) {
-        applyDepartures(update);
       } else {
-        applyChanges(update);
+        take(rule.onUpdate(scope.range(), update, own.session().isAlive()));
       }
     }
   }
 
-  /** Handles an update of the single keys that a position far from the front watches. */
-  private void applyChanges(Update update) {
-    // The watcher cannot tell what has happened in this many revisions after the read.
-    long missed = update.after() - readAt();
-    boolean isChanged =
-        update.events().stream().anyMatch(change -> change.modRevision() > readAt());
-    if (isChanged && predecessors.looksAhead()) {
-      moveUp();
-    } else if (isChanged || missed > predecessors.calmRevisions()) {
-      recheck();
-    } else if (missed > 0 && postponedRead == null) {
-      postponedRead = steps.schedule(RECHECK_PAUSE, this::recheck);
-    }
-  }
-
-  /**
-   * Changes from far to near. The watcher starts before the read, so that no second read has to
-   * cover a gap.
-   */
+  /** The watcher starts before the read, so that no second read has to cover a gap. */
   private void moveUp() {
     hasMovedUp = true;
     endLongWait();
-    watch(List.of(new Scope(own.session(), rule.rivals(), false, false)));
+    watch(List.of(new Scope(own.session(), queue.rivals(), false, false)));
     recheck();
-  }
-
-  /**
-   * Handles an update near the front, by removing the rivals that have left. It reads again if
-   * events are missing, if its own key is affected, or if the room that it finds is not certain.
-   */
-  private void applyDepartures(Update update) {
-    boolean isUncertain = update.after() > readAt(); // Events in between are missing.
-    for (WatchEvent event : update.events()) {
-      boolean isRival = event instanceof WatchEvent.Put put && rule.isRival(put.kv());
-      if (event.modRevision() > readAt() && !isRival) {
-        isUncertain |= event.key().equals(own.key());
-        if (count != null) {
-          isUncertain |= event instanceof WatchEvent.Put || !count.remove(event);
-        } else {
-          predecessors.remove(event.key());
-        }
-      }
-    }
-    if (isUncertain) {
-      recheck();
-    } else if (areFewEnough()) {
-      if ((count != null || predecessors.areAllKnown()) && own.session().isAlive()) {
-        reportRoom();
-      } else {
-        recheck();
-      }
-    }
   }
 
   private void stop(State next) {

@@ -19,10 +19,10 @@
  *   <li>{@code Predecessors} decides from these whether the lock is acquired. Behind the many
  *       holders of a semaphore, {@code PredecessorCount} counts them instead. Among much data,
  *       {@code ContenderSearch} finds them by their leases.
- *   <li>If not, its {@code QueuePosition} waits. Behind up to eight contenders, it follows all
- *       deletions under the name, and needs no further read. Behind more, it watches the second key
- *       before its own. When that key is deleted, it reads again, and follows all deletions from
- *       there.
+ *   <li>If not, its {@code QueuePosition} waits, as {@code PositionRule} decides. Behind up to
+ *       eight contenders, it follows all deletions under the name, and needs no further read.
+ *       Behind more, it watches the second key before its own. When that key is deleted, it reads
+ *       again, and follows all deletions from there.
  *   <li>The watcher comes from {@code KeptWatches}, and stays there for a moment after the wait.
  *       Keys are reused, so a process that contends again finds it running.
  *   <li>The caller gets an {@code OwnedKey}, which is the {@code Hold}. Its {@code LossWatch}
