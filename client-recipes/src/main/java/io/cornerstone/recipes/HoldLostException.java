@@ -8,7 +8,7 @@ import io.cornerstone.client.CornerstoneException;
 public final class HoldLostException extends CornerstoneException {
   private static final long serialVersionUID = 1;
 
-  private final boolean isBeforeWork; // False in an exception that an earlier release serialized.
+  private final boolean isBeforeWork;
 
   /** With a message that names the hold, for work that may have begun. */
   public HoldLostException(String message) {

@@ -26,10 +26,8 @@ import io.cornerstone.recipes.queue.internal.line.FleetSize;
 import io.cornerstone.recipes.queue.internal.line.LineView;
 import io.cornerstone.recipes.queue.internal.scan.Cursor;
 import io.cornerstone.recipes.queue.internal.scan.DelayedFront;
-import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
 import io.cornerstone.recipes.queue.internal.scan.ItemStateChange;
 import io.cornerstone.recipes.queue.internal.scan.ScanStart;
-import io.cornerstone.recipes.queue.internal.scan.SkippedRangeCheck;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
@@ -86,7 +84,6 @@ final class Claims<T> {
   private final SerialExecutor owner;
   private final FleetSize fleet;
   private final ScanStart floor;
-  private final SkippedRangeCheck sweeps;
   private final DelayedFront delayed;
   private final Suspects suspects;
   private final LocalRuns runs;
@@ -129,7 +126,6 @@ final class Claims<T> {
     this.owner = owner;
     this.fleet = fleet;
     this.floor = new ScanStart(layout);
-    this.sweeps = new SkippedRangeCheck(client, layout, owner, fleet::isLarge, onMissed);
     this.suspects = Suspects.of(sessions);
     this.runs = LocalRuns.of(sessions);
     this.wakeUp = () -> owner.execute(onMissed);
@@ -153,7 +149,6 @@ final class Claims<T> {
 
   /** Ends the watchers, and deletes the key of this consumer. No attempt may be under way. */
   CompletableFuture<Void> close() {
-    sweeps.close();
     delayed.close();
     return removeFence();
   }
@@ -176,7 +171,6 @@ final class Claims<T> {
     private final Suspects.Seats seats = suspects.new Seats();
     private final long startNanos;
     private boolean hasPromoted;
-    private boolean mustSweep;
     private boolean leavesBacklog;
 
     /** All candidates of the claim, also those that do not fit into its chain. */
@@ -242,13 +236,8 @@ final class Claims<T> {
       if (later != null) {
         first.add(later.op());
       }
-      Bytes sweepUntil = floor.isWrong() ? layout.allReady().key() : floor.key();
-      Txn txn =
-          client
-              .txn()
-              .then(first)
-              .then(cursor.reads(layout, wanted))
-              .then(sweeps.reads(sweepUntil, now, mustSweep));
+      List<Op> check = floor.check();
+      Txn txn = client.txn().then(first).then(cursor.reads(layout, wanted)).then(check);
       await(
           Retry.untilAnswered(client, txn::commit, this::isOver),
           answer -> {
@@ -258,7 +247,11 @@ final class Claims<T> {
               delayed.update(later, found, answer.revision());
               due = found.kvs();
             }
-            if (floor.update(answer.get(writes.size()).first(), sweeps.hasFound(answer, now))) {
+            Optional<GetResult> below =
+                check.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(answer.get(answer.results().size() - 1));
+            if (floor.update(answer.get(writes.size()).first(), below)) {
               decide(new Backlog(spec, cursor, answer, first.size(), due, this::mustWait));
             } else {
               cursor = Cursor.start(floor.key());
@@ -289,7 +282,6 @@ final class Claims<T> {
       if (!hasWarned) {
         backlog.foreignKey().ifPresent(this::warnOfForeignKey);
       }
-      long sweepMillis = sweeps.nextMillis();
       DelayedFront.Items front = delayed.items();
       cursor = backlog.next(count).above(floor.key());
       if (!backlog.isReliable()) {
@@ -315,11 +307,8 @@ final class Claims<T> {
         withFence(own -> reserve(own, candidates));
       } else if (isPartial) {
         read(List.of());
-      } else if (demand.isLastTry() && sweepMillis != EmptyRead.NEVER) {
-        mustSweep = true;
-        read(List.of());
       } else {
-        onResult.accept(backlog.empty(front, sweepMillis));
+        onResult.accept(backlog.empty(front));
       }
     }
 

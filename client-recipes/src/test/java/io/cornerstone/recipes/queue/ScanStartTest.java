@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,7 @@ class ScanStartTest {
     for (int i = 0; i < 4; i++) {
       rig.await(rig.queue.ackAll(rig.await(rig.queue.takeBatch(32))));
     }
-    assertThat(rig.await(rig.queue.tryTake())).as("a sweep has just been made").isEmpty();
+    assertThat(rig.await(rig.queue.tryTake())).isEmpty();
     assertThat(rig.await(rig.client.kv().get(LAYOUT.floor())).kvs()).hasSize(1);
     rig.await(rig.queue.put("above"));
   }
@@ -44,9 +45,9 @@ class ScanStartTest {
     return item.payload();
   }
 
-  /** An earlier version does not lower the floor. */
-  private static void putAsEarlierVersion(QueueRig rig) {
-    String id = ItemIds.id(5, 1, "w", 0);
+  /** The data of 0.1.0 can have such an item, since its writers did not lower the floor. */
+  private static void putBelowTheFloor(QueueRig rig, int number) {
+    String id = ItemIds.id(5, 1, "w", number);
     List<Op> item =
         List.of(
             Op.put(LAYOUT.body(id), Bytes.of("below")), Op.put(LAYOUT.ready(id), Bytes.of("0")));
@@ -108,39 +109,24 @@ class ScanStartTest {
         });
   }
 
-  @Test
-  void aTryFindsTheItemOfAnEarlierVersion() {
-    withFloor(
-        rig -> {
-          putAsEarlierVersion(rig);
-
-          assertThat(rig.drain()).containsExactlyInAnyOrder("above", "below");
-        });
-  }
-
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aWaitingConsumerFindsTheItemOfAnEarlierVersion(boolean isPutFirst) {
+  @ValueSource(ints = {1, 40})
+  void aNewConsumerFindsAllItemsBelowTheFloor(int count) {
     withFloor(
         rig -> {
-          takeAndAck(rig);
-          if (isPutFirst) {
-            putAsEarlierVersion(rig);
-          }
-          CompletableFuture<Delivery<String>> taking = rig.queue.take();
-          if (!isPutFirst) {
-            rig.settle();
-            putAsEarlierVersion(rig);
-          }
+          IntStream.range(0, count).forEach(number -> putBelowTheFloor(rig, number));
+          WorkQueue<String> started = rig.other();
 
-          rig.settle();
-
-          assertThat(taking).isCompletedWithValueMatching(item -> item.payload().equals("below"));
+          for (int i = 0; i <= count; i++) {
+            Delivery<String> item = rig.await(started.tryTake()).orElseThrow();
+            assertThat(item.payload()).isEqualTo(i < count ? "below" : "above");
+            rig.await(item.ack());
+          }
         });
   }
 
   @Test
-  void anIdleConsumerStopsSweeping() {
+  void anIdleConsumerSendsNothing() {
     withFloor(
         rig -> {
           takeAndAck(rig);

@@ -99,7 +99,7 @@ public final class ItemIds {
     return epochMillis > 0 ? "-p" + Long.toHexString(epochMillis) : "";
   }
 
-  /** When an item was put, by the clock of its producer; empty for an earlier version's item. */
+  /** When an item was put, by the clock of its producer; empty for a stored id without hints. */
   public static Optional<Instant> putTime(String itemId) {
     Matcher hint = PUT_HINT.matcher(itemId);
     return hint.find()
