@@ -250,14 +250,14 @@ final class Backlog {
   }
 
   /** What a consumer waits for if there is no free item, or if it yields them all. */
-  <T> ClaimResult<T> empty(DelayedFront.Items delayed) {
-    return new ClaimResult.Empty<>(
-        new EmptyRead(revision, delayed.keys(), delayed.hasMore(), heldBack, candidates().size()));
+  EmptyRead empty(DelayedFront.Items delayed) {
+    return new EmptyRead(
+        revision, delayed.keys(), delayed.hasMore(), heldBack, candidates().size());
   }
 
   /** The result for a consumer that can take nothing, even when a delayed item becomes due. */
-  <T> ClaimResult<T> emptyUntilWoken() {
-    return new ClaimResult.Empty<>(new EmptyRead(revision, List.of(), false, heldBack, 0));
+  EmptyRead emptyUntilWoken() {
+    return new EmptyRead(revision, List.of(), false, heldBack, 0);
   }
 
   /** Returns where the next read begins and ends, for a consumer that needs {@code count} items. */

@@ -23,7 +23,6 @@ import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.ClaimChain.Won;
 import io.cornerstone.recipes.queue.internal.line.FleetSize;
-import io.cornerstone.recipes.queue.internal.line.LineView;
 import io.cornerstone.recipes.queue.internal.scan.Cursor;
 import io.cornerstone.recipes.queue.internal.scan.DelayedFront;
 import io.cornerstone.recipes.queue.internal.scan.ItemStateChange;
@@ -44,8 +43,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes the first free items of a queue. An attempt reads the front of the queue, makes due items
- * ready and buries exhausted ones, and then claims the items that are free. Belongs to the executor
- * of {@link Takers}, which runs one attempt at a time.
+ * ready and buries exhausted ones, and then claims the items that are free. {@link ClaimRule}
+ * decides what follows a read; this class sends the requests. Belongs to the executor of {@link
+ * Takers}, which runs one attempt at a time.
  *
  * <p>A claim counts the delivery in the key {@code ready} and creates a key for the delivery,
  * provided that {@code ready} has not changed since it was read. So only one of several concurrent
@@ -71,12 +71,6 @@ final class Claims<T> {
   /** Bounds that pause, so that an attempt that was slow does not delay the next one as much. */
   private static final long PAUSE_NANOS_MAX = Duration.ofMillis(20).toNanos();
 
-  /**
-   * How long claims reuse a read; see {@link #untried}. A longer time would save reads, and delay a
-   * timer that has returned.
-   */
-  private static final long UNTRIED_NANOS_MAX = Duration.ofSeconds(1).toNanos();
-
   private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
 
   private final QueueSpec<T> spec;
@@ -90,16 +84,7 @@ final class Claims<T> {
   private final Runnable wakeUp;
   private final RequestLimit moveLimit;
   private final ClaimSize size;
-
-  /**
-   * The due timers that the last read has found, and that no claim has tried yet. The next claim
-   * takes them without a read, which is safe because it skips each item that has changed since.
-   * Queues always read, since an item with a higher priority may have come. The list expires after
-   * a second, so that slow handlers see an older timer that has returned from a dead instance.
-   */
-  private List<KeyValue> untried = List.of();
-
-  private long readNanos; // The start of the last attempt that has read the queue.
+  private final ReadAhead ahead;
 
   private Cursor cursor;
   private boolean hasWarned;
@@ -132,15 +117,15 @@ final class Claims<T> {
     this.delayed = new DelayedFront(client, layout, fleet::isLarge, wakeUp);
     this.moveLimit = new RequestLimit(layout.subject().name());
     this.size = new ClaimSize(spec);
+    this.ahead = ReadAhead.of(layout);
     this.cursor = Cursor.start(floor.key());
   }
 
   /** Takes items, and reports the result in a later step. */
   void take(Session session, Demand demand, Consumer<ClaimResult<T>> onResult) {
     Attempt attempt = new Attempt(session, demand, onResult);
-    List<KeyValue> known = untried;
-    untried = List.of();
-    if (known.size() < attempt.count || attempt.startNanos - readNanos > UNTRIED_NANOS_MAX) {
+    List<KeyValue> known = ahead.take(attempt.startNanos);
+    if (known.size() < attempt.count) {
       attempt.read(List.of());
     } else {
       attempt.withFence(own -> attempt.reserve(own, known));
@@ -170,7 +155,7 @@ final class Claims<T> {
     private final @Nullable WorkerTakes worker;
     private final Suspects.Seats seats = suspects.new Seats();
     private final long startNanos;
-    private boolean hasPromoted;
+    private final ClaimRule rule;
     private boolean leavesBacklog;
 
     /** All candidates of the claim, also those that do not fit into its chain. */
@@ -182,6 +167,7 @@ final class Claims<T> {
       this.session = session;
       this.client = session.client();
       this.count = size.count(demand.count());
+      this.rule = new ClaimRule(demand, count);
       this.startNanos = Environment.of(client).nanos();
       this.onResult = onResult;
     }
@@ -218,14 +204,10 @@ final class Claims<T> {
 
     /** Makes the moves that nobody else has made, and reads the queue after them. */
     void read(List<ItemStateChange> moves) {
-      readNanos = startNanos;
+      ahead.reading(startNanos);
       // Beside its own items, the consumer reads its reserve and the items that it leaves to
-      // others. It reads further timers for its next claims.
-      int wanted =
-          count
-              + size.spare()
-              + demand.yieldsTo()
-              + (layout.isOfTimers() ? ItemStateChange.TIMERS_MAX : 0);
+      // others.
+      int wanted = count + size.spare() + demand.yieldsTo() + ahead.size();
       long now = spec.clock().millis();
       List<Op> writes =
           Stream.concat(moves.stream().map(ItemStateChange::op), floor.writes(moves).stream())
@@ -252,7 +234,7 @@ final class Claims<T> {
                     ? Optional.empty()
                     : Optional.of(answer.get(answer.results().size() - 1));
             if (floor.update(answer.get(writes.size()).first(), below)) {
-              decide(new Backlog(spec, cursor, answer, first.size(), due, this::mustWait));
+              onRead(new Backlog(spec, cursor, answer, first.size(), due, this::mustWait));
             } else {
               cursor = Cursor.start(floor.key());
               read(List.of());
@@ -277,38 +259,19 @@ final class Claims<T> {
           layout.subject().name());
     }
 
-    /** Chooses what follows a read: another read, a claim, or the result that no item is free. */
-    private void decide(Backlog backlog) {
+    private void onRead(Backlog backlog) {
       if (!hasWarned) {
         backlog.foreignKey().ifPresent(this::warnOfForeignKey);
       }
-      DelayedFront.Items front = delayed.items();
       cursor = backlog.next(count).above(floor.key());
-      if (!backlog.isReliable()) {
-        read(List.of());
-        return;
-      }
-      if (worker != null && worker.keepsOrder() && backlog.isFrontHeldBack()) {
-        onResult.accept(backlog.emptyUntilWoken());
-        return;
-      }
-      List<KeyValue> candidates = backlog.candidates();
-      List<ItemStateChange> moves = new ArrayList<>(backlog.burials(spec.clock().millis()));
-      if (!hasPromoted || candidates.isEmpty()) {
-        List<ItemStateChange> due = backlog.promotions(spec.clock().millis());
-        hasPromoted |= !due.isEmpty();
-        moves.addAll(due);
-      }
-      boolean isPartial = backlog.isCut() || front.isUnknown();
-      if (!moves.isEmpty() || (candidates.size() < count && backlog.isRangeUsedUp())) {
-        read(moveLimit.cut(moves));
-      } else if (!candidates.isEmpty() && (isPartial || !demand.yields(candidates))) {
-        leavesBacklog = backlog.available(spec.clock().millis()) - count >= LineView.FRONT;
-        withFence(own -> reserve(own, candidates));
-      } else if (isPartial) {
-        read(List.of());
+      ClaimRule.Next next = rule.after(backlog, delayed.items(), spec.clock().millis());
+      if (next instanceof ClaimRule.Read read) {
+        read(moveLimit.cut(read.moves()));
+      } else if (next instanceof ClaimRule.Claim claim) {
+        leavesBacklog = claim.leavesBacklog();
+        withFence(own -> reserve(own, claim.candidates()));
       } else {
-        onResult.accept(backlog.empty(front));
+        onResult.accept(new ClaimResult.Empty<>(((ClaimRule.Wait) next).read()));
       }
     }
 
@@ -350,7 +313,7 @@ final class Claims<T> {
               .toList();
       List<Bytes> slots = places.stream().map(ContenderKey::key).toList();
       PutOptions attached = PutOptions.DEFAULT.withLease(session.leaseId());
-      int links = layout.isOfTimers() ? count + size.spare() : candidates.size();
+      int links = ahead.links(candidates, count + size.spare());
       List<KeyValue> fitting =
           candidates.stream()
               .limit(Math.min(links, ClaimChain.candidatesMax(slots.size())))
@@ -387,12 +350,8 @@ final class Claims<T> {
       List<Won> won = chain.won(answer.nested(1), answer.revision());
       spec.recent().note(answer.revision());
       size.adapt(chain, won);
-      if (layout.isOfTimers() && !won.isEmpty()) {
-        untried =
-            offered.stream()
-                .skip(offered.indexOf(won.get(won.size() - 1).entry()) + 1L)
-                .takeWhile(item -> DeliveryCount.unreportedIn(item.value()) == 0)
-                .toList();
+      if (!won.isEmpty()) {
+        ahead.keep(offered, won.get(won.size() - 1).entry());
       }
       pauseIfCrowded(chain, won, () -> finish(places, won));
     }

@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  * @param yieldsTo how many consumers have the first right to the free items
  */
 record Demand(int count, @Nullable WorkerTakes worker, int yieldsTo) {
+  /** Whether no item may be taken before an earlier one. */
+  boolean keepsOrder() {
+    return worker != null && worker.keepsOrder();
+  }
+
   /**
    * Whether to leave all free items to the consumers ahead. Those may have to hold back an item
    * that has returned from a death, so it is never left to them.

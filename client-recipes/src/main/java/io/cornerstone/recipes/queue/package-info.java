@@ -7,9 +7,9 @@
  * 1. Producer collects the puts of one queue object. A PutBatch stores them in one transaction,
  *    which also changes the producer's own key, so a repeated request adds nothing.
  * 2. Takers takes for all callers of a process. Claims reads the front of the queue from its
- *    Cursor on, and Backlog chooses items. DelayedFront and ScanStart keep deleted keys out of
- *    these reads. DelayedFront watches the range that it leaves out. ItemCounts does the same for
- *    counts.
+ *    Cursor on, Backlog finds the free items, and ClaimRule decides what follows.
+ *    DelayedFront and ScanStart keep deleted keys out of these reads.
+ *    DelayedFront watches the range that it leaves out. ItemCounts does the same for counts.
  *    Suspects leaves an item in the queue while it must not run beside another item whose process
  *    has died. The item's DeliveryCount shows such deaths. LocalRuns leaves one there while a
  *    handler from a lost session still runs it, and then reports that the process has survived.
