@@ -13,6 +13,7 @@ import io.cornerstone.recipes.discovery.Balancer;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceRegistration;
 import io.cornerstone.recipes.discovery.ServiceView;
+import io.cornerstone.recipes.internal.plumbing.ChangeListeners.Backlog;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.util.List;
 import java.util.Optional;
@@ -100,7 +101,8 @@ public final class CoordinatedService<T> {
   /**
    * Calls a listener with the current instances, and then after each change, until the result is
    * closed. All calls run on the callback executor, so the first may come after this method has
-   * returned. There are no instances before the cluster has answered for the first time.
+   * returned. There are no instances before the cluster has answered for the first time. Changes
+   * that arrive while the listener is busy cause one call.
    */
   @CanIgnoreReturnValue
   public Registration follow(Consumer<? super List<T>> listener) {
@@ -144,6 +146,11 @@ public final class CoordinatedService<T> {
     @Override
     public boolean isChange(List<T> first) {
       return !first.isEmpty();
+    }
+
+    @Override
+    public Backlog backlog() {
+      return Backlog.NEWEST;
     }
 
     @Override

@@ -2,8 +2,10 @@ package io.cornerstone.recipes.discovery;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 
@@ -50,8 +52,9 @@ public interface Balancer<T> {
     return instances -> {
       double[] sums = new double[instances.size()];
       double sum = 0;
+      Iterator<? extends T> each = instances.iterator();
       for (int i = 0; i < sums.length; i++) {
-        sum += Math.max(0, weight.applyAsDouble(instances.get(i)));
+        sum += Math.max(0, weight.applyAsDouble(each.next()));
         sums[i] = sum;
       }
       if (sum == 0) {
@@ -74,8 +77,12 @@ public interface Balancer<T> {
     requireNonNull(load, "load");
     return instances -> {
       int chosen = 0;
-      for (int i = 1; i < instances.size(); i++) {
-        if (load.applyAsDouble(instances.get(i)) < load.applyAsDouble(instances.get(chosen))) {
+      Iterator<? extends T> each = instances.iterator();
+      T best = each.next();
+      for (int i = 1; each.hasNext(); i++) {
+        T next = each.next();
+        if (load.applyAsDouble(next) < load.applyAsDouble(best)) {
+          best = next;
           chosen = i;
         }
       }
@@ -98,8 +105,9 @@ public interface Balancer<T> {
     return instances -> {
       int chosen = 0;
       long best = Long.MIN_VALUE;
+      IntSupplier identities = Instances.identities(instances);
       for (int i = 0; i < instances.size(); i++) {
-        long rank = mix(((long) seed << 32) ^ Instances.identity(instances, i));
+        long rank = mix(((long) seed << 32) ^ identities.getAsInt());
         if (rank > best) {
           best = rank;
           chosen = i;

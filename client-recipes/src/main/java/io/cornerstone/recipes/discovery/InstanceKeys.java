@@ -1,5 +1,7 @@
 package io.cornerstone.recipes.discovery;
 
+import static java.util.Objects.requireNonNull;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
@@ -18,17 +20,17 @@ import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,7 +51,8 @@ import org.slf4j.LoggerFactory;
  *       not vanish for a moment when it gets a new session.
  * </ul>
  *
- * <p>The deletion of an instance is reported without waiting for a read.
+ * <p>The deletion of an instance is reported without waiting for a read. The work for a change
+ * depends only on the changed keys and on those without a verdict.
  */
 final class InstanceKeys {
   private static final Logger LOG = LoggerFactory.getLogger(Service.class);
@@ -69,17 +72,24 @@ final class InstanceKeys {
   private final Client client;
   private final Bytes prefix;
   private final ServiceKeys layout;
-  private final ObjLongConsumer<List<KeyValue>> listener;
+  private final ObjLongConsumer<Map<Bytes, Optional<KeyValue>>> listener;
   private final BooleanSupplier isClosed;
   private final SerialExecutor steps;
 
-  /** The final verdict for each key that has been judged. */
-  private final Map<Version, Boolean> isInstance = new HashMap<>();
+  /** All keys under the prefix. */
+  private final Map<Bytes, KeyValue> keys = new HashMap<>();
 
-  /** The keys that count as instances as long as they have no verdict. */
-  private final Set<Version> unread = new HashSet<>();
+  /** The keys that count as instances, by their verdict or as long as they have none. */
+  private final Set<Bytes> instances = new HashSet<>();
 
-  private List<KeyValue> keys = List.of();
+  /** The keys without a verdict, in their order. One that is created again is judged again. */
+  private final Set<Bytes> unjudged = new TreeSet<>();
+
+  /** The keys without a verdict that do not count. */
+  private final Set<Bytes> hidden = new TreeSet<>();
+
+  /** The keys that may differ from the last report. */
+  private final Set<Bytes> unreported = new TreeSet<>();
 
   /** The revision at which the cluster had {@link #keys}. */
   private long revision;
@@ -94,21 +104,14 @@ final class InstanceKeys {
   private boolean hasNamedCounter;
   private boolean hasNamedStranger;
 
-  /** Identifies a key. One that is deleted and created again is judged again. */
-  private record Version(Bytes key, long createRevision) {
-    Version(KeyValue kv) {
-      this(kv.key(), kv.createRevision());
-    }
-  }
-
   /**
-   * @param listener gets the instances, and a revision up to which none is missing, one call at a
-   *     time; it may block only this object
+   * @param listener gets the keys that may have changed, each with its instance if it is one, and a
+   *     revision up to which none is missing, one call at a time; it may block only this object
    */
   InstanceKeys(
       Client client,
       Bytes prefix,
-      ObjLongConsumer<List<KeyValue>> listener,
+      ObjLongConsumer<Map<Bytes, Optional<KeyValue>>> listener,
       BooleanSupplier isClosed) {
     this.isClosed = isClosed;
     this.client = client;
@@ -119,55 +122,72 @@ final class InstanceKeys {
   }
 
   /**
-   * Takes all keys under the prefix in their order, as they are at a revision.
+   * Takes the keys under the prefix that may have changed up to a revision, and keeps the
+   * arguments.
    *
+   * @param changes has an empty value for a deleted key
    * @param deletions the revisions since the last call that are known to have deleted a key
    */
-  void update(Collection<KeyValue> all, long revision, Set<Long> deletions) {
-    List<KeyValue> copy = List.copyOf(all);
-    steps.execute(() -> changed(copy, revision, deletions));
+  void update(Map<Bytes, Optional<KeyValue>> changes, long revision, Set<Long> deletions) {
+    steps.execute(() -> changed(changes, revision, deletions));
   }
 
-  private void changed(List<KeyValue> next, long nextRevision, Set<Long> deletions) {
+  private void changed(
+      Map<Bytes, Optional<KeyValue>> changes, long nextRevision, Set<Long> deletions) {
     revision = nextRevision;
     completeRevision = Math.min(completeRevision, revision); // It falls after a restore.
-    if (isReading && areAllAmong(keys, next)) {
-      keys = next; // Nothing is reported before the answer, so new keys are judged together then.
-      return;
+    Set<Bytes> goneDescriptions = new HashSet<>();
+    boolean hasLostKeys = false;
+    for (Map.Entry<Bytes, Optional<KeyValue>> change : changes.entrySet()) {
+      KeyValue before = keys.get(change.getKey());
+      if (before != null && change.getValue().filter(kv -> isSameKey(kv, before)).isEmpty()) {
+        if (instances.contains(before.key())) {
+          goneDescriptions.add(before.value());
+        }
+        hasLostKeys |= !hidden.contains(before.key());
+        remove(before.key());
+      }
+      change.getValue().ifPresent(this::put);
     }
-    Set<Version> present = next.stream().map(Version::new).collect(Collectors.toSet());
-    admitSuccessors(next, present, deletions);
-    keys = next;
-    boolean hasLostKeys = isInstance.keySet().retainAll(present);
-    hasLostKeys |= unread.retainAll(present);
-    judgeWithoutRead();
+    // The notes of recipes with longer names lie under the prefix themselves.
+    changes.values().forEach(change -> change.ifPresent(this::judgeWithoutRead));
+    admitSuccessors(goneDescriptions, deletions);
     // A deletion never waits for a read.
     if (!readUnknown() || (hasReported && hasLostKeys)) {
       report();
     }
   }
 
-  /** Returns whether no key was deleted or created again. Both lists are in the order of keys. */
-  private static boolean areAllAmong(List<KeyValue> earlier, List<KeyValue> later) {
-    int found = 0;
-    for (int i = 0; i < later.size() && found < earlier.size(); i++) {
-      KeyValue wanted = earlier.get(found);
-      KeyValue kv = later.get(i);
-      if (kv.createRevision() == wanted.createRevision() && kv.key().equals(wanted.key())) {
-        found++;
-      }
-    }
-    return found == earlier.size();
+  /** A key that was deleted and created again is another one. */
+  private static boolean isSameKey(KeyValue kv, KeyValue earlier) {
+    return kv.createRevision() == earlier.createRevision();
   }
 
-  /** Judges the new keys whose notes need not be read, or may not be. */
-  private void judgeWithoutRead() {
-    // The notes of recipes with longer names lie under the prefix themselves.
-    Map<Bytes, Note> notes = notesAmong(keys);
-    for (KeyValue kv : keys) {
-      if (!isInstance.containsKey(new Version(kv)) && !(mayReadNotes && layout.hasOwnName(kv))) {
-        isInstance.put(new Version(kv), judge(kv, notes));
-      }
+  private void put(KeyValue kv) {
+    if (keys.put(kv.key(), kv) == null) {
+      unjudged.add(kv.key());
+      hidden.add(kv.key());
+    }
+    unreported.add(kv.key());
+  }
+
+  private void remove(Bytes key) {
+    keys.remove(key);
+    unjudged.remove(key);
+    decide(key, false);
+  }
+
+  private void decide(Bytes key, boolean isInstance) {
+    hidden.remove(key);
+    if (isInstance ? instances.add(key) : instances.remove(key)) {
+      unreported.add(key);
+    }
+  }
+
+  /** Judges a new key if its note need not be read, or may not be. */
+  private void judgeWithoutRead(KeyValue kv) {
+    if (!(mayReadNotes && layout.hasOwnName(kv)) && unjudged.remove(kv.key())) {
+      decide(kv.key(), judge(kv, keys));
     }
   }
 
@@ -176,34 +196,28 @@ final class InstanceKeys {
    * transaction that deleted an instance. After a gap in the events that revision is unknown, and
    * only an equal description shows the successor.
    */
-  private void admitSuccessors(List<KeyValue> next, Set<Version> present, Set<Long> deletions) {
-    Set<Bytes> gone =
-        keys.stream()
-            .filter(kv -> !present.contains(new Version(kv)) && counts(kv))
-            .map(KeyValue::value)
-            .collect(Collectors.toSet());
-    if (!gone.isEmpty()) {
-      next.stream()
-          .filter(kv -> deletions.contains(kv.createRevision()) || gone.contains(kv.value()))
-          .forEach(kv -> unread.add(new Version(kv)));
+  private void admitSuccessors(Set<Bytes> goneDescriptions, Set<Long> deletions) {
+    if (goneDescriptions.isEmpty()) {
+      return;
+    }
+    for (KeyValue kv : versionsOf(hidden)) {
+      if (deletions.contains(kv.createRevision()) || goneDescriptions.contains(kv.value())) {
+        decide(kv.key(), true);
+      }
     }
   }
 
-  private boolean counts(KeyValue kv) {
-    return isInstance.getOrDefault(new Version(kv), unread.contains(new Version(kv)));
+  private List<KeyValue> versionsOf(Set<Bytes> present) {
+    return present.stream().map(key -> requireNonNull(keys.get(key))).toList();
   }
 
   /** Reads the notes of the keys without a verdict. Returns whether a read is under way. */
   @CanIgnoreReturnValue
   private boolean readUnknown() {
-    List<KeyValue> unknown =
-        keys.stream().filter(kv -> !isInstance.containsKey(new Version(kv))).toList();
-    if (!isReading && !unknown.isEmpty() && !isClosed.getAsBoolean()) {
+    if (!isReading && !unjudged.isEmpty() && !isClosed.getAsBoolean()) {
+      List<KeyValue> unknown = versionsOf(unjudged);
       isReading = true;
-      steps.whenDone(
-          readNotes(unknown),
-          notes -> answered(unknown, notes.kvs()),
-          failure -> failed(unknown, failure));
+      steps.whenDone(readNotes(unknown), notes -> answered(unknown, notes.kvs()), this::failed);
     }
     return isReading;
   }
@@ -230,45 +244,49 @@ final class InstanceKeys {
   }
 
   private void answered(List<KeyValue> asked, List<KeyValue> found) {
-    Map<Bytes, Note> notes = notesAmong(found);
-    asked.forEach(kv -> isInstance.put(new Version(kv), judge(kv, notes)));
-    judgeWithoutRead();
+    Map<Bytes, KeyValue> notes = new HashMap<>();
+    found.forEach(kv -> notes.put(kv.key(), kv));
+    for (KeyValue kv : asked) {
+      KeyValue current = keys.get(kv.key());
+      if (current != null && isSameKey(current, kv) && unjudged.remove(kv.key())) {
+        decide(kv.key(), judge(kv, notes));
+      }
+    }
     isReading = false;
     readUnknown();
     report();
   }
 
-  private void failed(List<KeyValue> asked, Throwable failure) {
+  private void failed(Throwable failure) {
     if (Failures.isDenied(failure) || Failures.isClientClosed(failure)) {
       mayReadNotes = false;
-      answered(asked, List.of());
+      answered(versionsOf(unjudged), List.of());
       return;
     }
-    judgeWithoutRead();
-    keys.forEach(kv -> unread.add(new Version(kv)));
+    List.copyOf(hidden).forEach(key -> decide(key, true));
     isReading = false;
     steps.schedule(Backoff.about(READ_PAUSE, client), this::readUnknown);
     report();
   }
 
-  private static Map<Bytes, Note> notesAmong(List<KeyValue> keys) {
-    Map<Bytes, Note> notes = new HashMap<>();
-    keys.forEach(kv -> Note.of(kv).ifPresent(note -> notes.put(kv.key(), note)));
-    return notes;
-  }
-
   private void report() {
     hasReported = true;
-    if (keys.stream()
-        .map(Version::new)
-        .allMatch(key -> isInstance.containsKey(key) || unread.contains(key))) {
+    if (hidden.isEmpty()) {
       completeRevision = revision;
     }
-    listener.accept(keys.stream().filter(this::counts).toList(), completeRevision);
+    Map<Bytes, Optional<KeyValue>> changes = new TreeMap<>();
+    for (Bytes key : unreported) {
+      changes.put(key, Optional.ofNullable(instances.contains(key) ? keys.get(key) : null));
+    }
+    unreported.clear();
+    listener.accept(changes, completeRevision);
   }
 
-  private boolean judge(KeyValue kv, Map<Bytes, Note> notes) {
-    Optional<Note> note = Optional.ofNullable(notes.get(Note.keyFor(kv.key())));
+  /**
+   * @param others has the note of the key, if it has one
+   */
+  private boolean judge(KeyValue kv, Map<Bytes, KeyValue> others) {
+    Optional<Note> note = Optional.ofNullable(others.get(Note.keyFor(kv.key()))).flatMap(Note::of);
     if (layout.isOfAnotherRecipe(kv, note)) {
       if (note.isPresent() && layout.hasOwnName(kv) && !hasWarned) {
         hasWarned = true;

@@ -1,29 +1,59 @@
 package io.cornerstone.recipes.discovery;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.recipes.internal.plumbing.PersistentSortedMap;
 import java.util.AbstractList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.RandomAccess;
+import java.util.Spliterator;
+import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** An immutable list of descriptions that also knows which registration each belongs to. */
 final class Instances<T> extends AbstractList<T> implements RandomAccess {
+  private final PersistentSortedMap<Key, T> byKey;
   private final List<T> descriptions;
-  private final int[] keyHashes;
   private final RandomGenerator random; // Of the client, so that a simulation repeats its choices.
 
-  Instances(Map<Bytes, T> byKey, RandomGenerator random) {
-    this.random = random;
-    this.descriptions = List.copyOf(byKey.values());
-    this.keyHashes = byKey.keySet().stream().mapToInt(key -> key.utf8().hashCode()).toArray();
+  private record Key(Bytes bytes, int hash) implements Comparable<Key> {
+    @Override
+    public int compareTo(Key other) {
+      return bytes.compareTo(other.bytes);
+    }
   }
 
-  /** A hash of the key of an instance if the list is from a view; otherwise of its description. */
-  static int identity(List<?> instances, int index) {
-    return instances instanceof Instances<?> keyed
-        ? keyed.keyHashes[index]
-        : instances.get(index).hashCode();
+  private Instances(PersistentSortedMap<Key, T> byKey, RandomGenerator random) {
+    this.byKey = byKey;
+    this.descriptions = byKey.values();
+    this.random = random;
+  }
+
+  static <T> Instances<T> none(RandomGenerator random) {
+    return new Instances<>(PersistentSortedMap.<Key, T>empty(), random);
+  }
+
+  /** Returns a copy in which a key has this description, or is missing if that is empty. */
+  Instances<T> with(Bytes key, Optional<T> description) {
+    Key hashed = new Key(key, key.utf8().hashCode());
+    return new Instances<>(
+        description.isPresent() ? byKey.with(hashed, description.get()) : byKey.without(hashed),
+        random);
+  }
+
+  /**
+   * Supplies a hash for each instance in turn: of its key if the list is from a view, otherwise of
+   * its description.
+   */
+  static IntSupplier identities(List<?> instances) {
+    if (instances instanceof Instances<?> keyed) {
+      Iterator<Key> keys = keyed.byKey.keys();
+      return () -> keys.next().hash();
+    }
+    Iterator<?> descriptions = instances.iterator();
+    return () -> descriptions.next().hashCode();
   }
 
   /** The number of the first turn: random if the list is from a view, otherwise zero. */
@@ -39,5 +69,25 @@ final class Instances<T> extends AbstractList<T> implements RandomAccess {
   @Override
   public int size() {
     return descriptions.size();
+  }
+
+  @Override
+  public Iterator<T> iterator() {
+    return descriptions.iterator();
+  }
+
+  @Override
+  public Spliterator<T> spliterator() {
+    return descriptions.spliterator();
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return descriptions.equals(other instanceof Instances<?> keyed ? keyed.descriptions : other);
+  }
+
+  @Override
+  public int hashCode() {
+    return descriptions.hashCode();
   }
 }

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -18,13 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownInstances<T> implements OwnWrites.Listener {
   private final BiFunction<Bytes, Bytes, Optional<T>> decoder;
-  private final RandomGenerator random;
 
   /** Null when it must be merged again. */
   private volatile @Nullable List<T> shown = List.of();
 
   @GuardedBy("this")
-  private Map<Bytes, T> watched = Map.of();
+  private Instances<T> watched;
 
   @GuardedBy("this")
   private long watchedRevision;
@@ -39,7 +37,7 @@ final class KnownInstances<T> implements OwnWrites.Listener {
    * @param decoder gets a key and its value
    */
   KnownInstances(BiFunction<Bytes, Bytes, Optional<T>> decoder, RandomGenerator random) {
-    this.random = random;
+    this.watched = Instances.none(random);
     this.decoder = decoder;
   }
 
@@ -48,11 +46,11 @@ final class KnownInstances<T> implements OwnWrites.Listener {
    *
    * @param revision the instances contain all writes up to this one
    */
-  synchronized void watched(Map<Bytes, T> byKey, List<T> asList, long revision) {
-    watched = byKey;
+  synchronized void watched(Instances<T> instances, long revision) {
+    watched = instances;
     watchedRevision = revision;
     ahead.values().removeIf(write -> write.revision() <= revision);
-    shown = ahead.isEmpty() ? asList : null;
+    shown = ahead.isEmpty() ? instances : null;
   }
 
   @Override
@@ -77,26 +75,24 @@ final class KnownInstances<T> implements OwnWrites.Listener {
 
   /** The codec is code of the user, so it runs outside of the lock. */
   private List<T> merge() {
-    Map<Bytes, T> base;
+    Instances<T> base;
     Map<Bytes, Write> writes;
     synchronized (this) {
       base = watched;
       writes = Map.copyOf(ahead);
     }
-    Map<Bytes, T> merged = new TreeMap<>(base);
-    writes.forEach(
-        (key, write) ->
-            write
-                .value()
-                .flatMap(value -> decoder.apply(key, value))
-                .ifPresentOrElse(instance -> merged.put(key, instance), () -> merged.remove(key)));
-    List<T> result = new Instances<>(merged, random);
+    Instances<T> result = base;
+    for (Map.Entry<Bytes, Write> write : writes.entrySet()) {
+      Bytes key = write.getKey();
+      result =
+          result.with(key, write.getValue().value().flatMap(value -> decoder.apply(key, value)));
+    }
     keep(result, base, writes);
     return result;
   }
 
-  @SuppressWarnings("ReferenceEquality") // Each report has a map of its own.
-  private synchronized void keep(List<T> result, Map<Bytes, T> base, Map<Bytes, Write> writes) {
+  @SuppressWarnings("ReferenceEquality") // Equal lists can have different keys.
+  private synchronized void keep(List<T> result, Instances<T> base, Map<Bytes, Write> writes) {
     if (base == watched && writes.equals(ahead)) {
       shown = result;
     }

@@ -12,16 +12,18 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
+import io.cornerstone.recipes.internal.plumbing.ChangeListeners.Backlog;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.watch.OwnWrites;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -48,7 +50,8 @@ public final class ServiceView<T> implements AutoCloseable {
 
   private ServiceView(Client client, Codec<T> codec) {
     this.listeners =
-        new ChangeListeners<>(client.callbackExecutor(), LOG, "the instances of a service");
+        new ChangeListeners<>(
+            client.callbackExecutor(), LOG, "the instances of a service", Backlog.NEWEST);
     this.codec = codec;
     this.random = Environment.of(client).random();
     this.instances = new KnownInstances<>(this::decode, random);
@@ -87,7 +90,7 @@ public final class ServiceView<T> implements AutoCloseable {
   /**
    * Calls a listener with the instances after each change, on the client's callback executor, one
    * call at a time. The current instances are not reported; see {@link #instances}. Listeners do
-   * not wait for each other. One that falls 1,000 changes behind misses the oldest.
+   * not wait for each other. Changes that arrive while a listener is busy cause one call.
    *
    * @return removes the listener
    */
@@ -120,19 +123,25 @@ public final class ServiceView<T> implements AutoCloseable {
     }
   }
 
-  /** A description, decoded once; empty if that failed. */
-  private record Decoded<T>(Bytes encoded, Optional<T> instance) {}
-
   private final class Keys implements RangeFollower.Listener {
-    private Map<Bytes, Decoded<T>> known = Map.of(); // Calls come one after the other.
-    private List<T> reported = List.of();
+    // Owned by the calls of the filter, which come one after the other.
+    private final Map<Bytes, Bytes> encoded = new HashMap<>(); // So each is decoded once.
+    private Instances<T> reported = Instances.none(random);
+
+    // Owned by the calls of the follower. The sets have what has come since the last onKeys.
     private long revision;
-    private final Set<Long> deletions = new HashSet<>(); // Since the last call of onKeys.
+    private Set<Bytes> changedKeys = new HashSet<>();
+    private Set<Long> deletions = new HashSet<>();
 
     private final InstanceKeys filter;
 
     Keys(Client client, Bytes prefix) {
       this.filter = new InstanceKeys(client, prefix, this::onInstances, ended::isDone);
+    }
+
+    @Override
+    public void onChanged(Bytes key) {
+      changedKeys.add(key);
     }
 
     @Override
@@ -147,33 +156,33 @@ public final class ServiceView<T> implements AutoCloseable {
 
     @Override
     public void onKeys(Map<Bytes, KeyValue> keys) {
-      filter.update(keys.values(), revision, Set.copyOf(deletions));
-      deletions.clear();
+      Map<Bytes, Optional<KeyValue>> changes = new TreeMap<>();
+      changedKeys.forEach(key -> changes.put(key, Optional.ofNullable(keys.get(key))));
+      Set<Long> deletedAt = deletions;
+      changedKeys = new HashSet<>(); // A cleared set would keep the size of the first list.
+      deletions = new HashSet<>();
+      filter.update(changes, revision, deletedAt);
     }
 
-    private void onInstances(List<KeyValue> keys, long completeRevision) {
+    private void onInstances(Map<Bytes, Optional<KeyValue>> changes, long completeRevision) {
       if (ended.isDone()) {
         return;
       }
-      Map<Bytes, Decoded<T>> now = new LinkedHashMap<>();
-      for (KeyValue kv : keys) {
-        Decoded<T> last = known.get(kv.key());
-        now.put(kv.key(), last != null && last.encoded().equals(kv.value()) ? last : decode(kv));
-      }
-      known = now;
       List<T> before = reported;
-      Map<Bytes, T> valid = new LinkedHashMap<>();
-      now.forEach((key, decoded) -> decoded.instance().ifPresent(one -> valid.put(key, one)));
-      reported = new Instances<>(valid, random);
-      instances.watched(valid, reported, completeRevision);
+      changes.forEach(this::apply);
+      instances.watched(reported, completeRevision);
       if (!reported.equals(before)) {
         listeners.report(reported);
       }
       ready.complete(ServiceView.this);
     }
 
-    private Decoded<T> decode(KeyValue kv) {
-      return new Decoded<>(kv.value(), ServiceView.this.decode(kv.key(), kv.value()));
+    private void apply(Bytes key, Optional<KeyValue> instance) {
+      Optional<Bytes> value = instance.map(KeyValue::value);
+      Bytes last = value.isPresent() ? encoded.put(key, value.get()) : encoded.remove(key);
+      if (!value.equals(Optional.ofNullable(last))) {
+        reported = reported.with(key, value.flatMap(bytes -> decode(key, bytes)));
+      }
     }
 
     @Override

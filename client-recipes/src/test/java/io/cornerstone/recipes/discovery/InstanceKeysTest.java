@@ -15,8 +15,10 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +30,8 @@ class InstanceKeysTest {
     final World world;
     final SimulatedProcess process;
     final InstanceKeys filter;
-    final Map<Bytes, KeyValue> keys = new TreeMap<>();
+    final Map<Bytes, Optional<KeyValue>> changes = new TreeMap<>();
+    final Set<String> instances = new TreeSet<>();
     final List<List<String>> reports = new ArrayList<>();
 
     Rig(World world) {
@@ -41,18 +44,25 @@ class InstanceKeysTest {
           new InstanceKeys(
               process.connect(cluster),
               Bytes.of("api/"),
-              (found, revision) -> reports.add(found.stream().map(kv -> kv.key().utf8()).toList()),
+              (changed, revision) -> onReport(changed),
               () -> false);
+    }
+
+    private void onReport(Map<Bytes, Optional<KeyValue>> changed) {
+      changed.keySet().forEach(key -> instances.remove(key.utf8()));
+      changed.values().forEach(found -> found.ifPresent(kv -> instances.add(kv.key().utf8())));
+      reports.add(List.copyOf(instances));
     }
 
     /** The key has the revision of the empty store, at which its note can be read. */
     void add(String name) {
       Bytes key = Bytes.of(name);
-      keys.put(key, new KeyValue(key, Bytes.of("8080"), 1, 1, 1, new LeaseId(1)));
+      changes.put(key, Optional.of(new KeyValue(key, Bytes.of("8080"), 1, 1, 1, new LeaseId(1))));
     }
 
     void update() {
-      filter.update(keys.values(), 1, Set.of());
+      filter.update(new TreeMap<>(changes), 1, Set.of());
+      changes.clear();
     }
 
     void awaitReports(int count) {
@@ -94,7 +104,7 @@ class InstanceKeysTest {
           rig.add("api/b-1");
           rig.update();
 
-          rig.keys.remove(Bytes.of("api/c-1"));
+          rig.changes.put(Bytes.of("api/c-1"), Optional.empty());
           rig.add("api/d-1");
           rig.update();
 
@@ -106,7 +116,7 @@ class InstanceKeysTest {
   /** Allocated bytes stand for work here, since the load of the machine does not change them. */
   @ParameterizedTest
   @ValueSource(ints = {200, 2_000})
-  void aKeyThatArrivesDuringAReadCostsOnlyACopyOfTheList(int size) {
+  void aKeyThatArrivesDuringAReadCostsTheSameForAnySize(int size) {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     simulate(
         rig -> {
@@ -122,7 +132,7 @@ class InstanceKeysTest {
           rig.update();
           long allocated = threads.getCurrentThreadAllocatedBytes() - before;
 
-          assertThat(allocated / size).as("bytes for each key").isBetween(4L, 40L);
+          assertThat(allocated).isBetween(100L, 4_000L);
           rig.awaitReports(2);
           assertThat(rig.reports.get(1)).hasSize(size + 1);
         });

@@ -32,6 +32,9 @@ public final class GroupFollowing implements Registration, GroupListener {
   /** What the listener has got last; null before its first call. Calls come one after the other. */
   private @Nullable List<GroupMember> reported;
 
+  /** Whether a follower has replaced a refused one, and has not reported the members yet. */
+  private boolean isResuming;
+
   private GroupFollowing(Client client, String name, Group group, GroupListener listener) {
     this.group = group;
     this.listener = listener;
@@ -46,20 +49,47 @@ public final class GroupFollowing implements Registration, GroupListener {
   }
 
   private void follow() {
+    isResuming = reported != null;
     Slot own = new Slot();
     attempt.put(own); // First, because the follower can end and be replaced at once.
     own.put(group.follow(this));
   }
 
-  /** Derives the single changes itself, because a new follower reports all members as new. */
+  @Override
+  public void onJoined(GroupMember member) {
+    relay(() -> listener.onJoined(member));
+  }
+
+  @Override
+  public void onChanged(GroupMember member) {
+    relay(() -> listener.onChanged(member));
+  }
+
+  @Override
+  public void onLeft(GroupMember member) {
+    relay(() -> listener.onLeft(member));
+  }
+
   @Override
   public void onMembers(List<GroupMember> members) {
-    if (members.equals(reported)) {
-      return;
+    relay(() -> listener.onMembers(members));
+    if (isResuming && reported != null && !members.equals(reported)) {
+      reportDifference(reported, members);
     }
-    Map<Object, GroupMember> before = byMembership(reported == null ? List.of() : reported);
-    Map<Object, GroupMember> now = byMembership(members);
+    isResuming = false;
     reported = members;
+  }
+
+  /** Drops the first calls of a later follower, because it reports all members as new. */
+  private void relay(Runnable listenerCall) {
+    if (!isResuming) {
+      call(listenerCall);
+    }
+  }
+
+  private void reportDifference(List<GroupMember> earlier, List<GroupMember> members) {
+    Map<Object, GroupMember> before = byMembership(earlier);
+    Map<Object, GroupMember> now = byMembership(members);
     before.forEach(
         (membership, member) -> {
           if (!now.containsKey(membership)) {

@@ -5,6 +5,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
+import io.cornerstone.recipes.internal.plumbing.ChangeListeners.Backlog;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners.Immediate;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -95,6 +96,10 @@ public final class LiveCopy<V, T> implements Registration {
     /** Whether the first value that was read counts as a change. */
     boolean isChange(T first);
 
+    default Backlog backlog() {
+      return Backlog.EACH;
+    }
+
     Registration listen(V recipe, Consumer<T> listener);
 
     void close(V recipe);
@@ -142,7 +147,7 @@ public final class LiveCopy<V, T> implements Registration {
   }
 
   private ChangeListeners<T> newListeners() {
-    return new ChangeListeners<>(client.callbackExecutor(), LOG, subject);
+    return new ChangeListeners<>(client.callbackExecutor(), LOG, subject, source.backlog());
   }
 
   V recipe() {

@@ -24,15 +24,28 @@ public final class ChangeListeners<T> implements Registration {
   private final Executor callbacks;
   private final Logger log;
   private final String name;
+  private final Backlog backlog;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
   /** A listener of a recipe. It never blocks, so it is called on the reporting thread. */
   public interface Immediate<T> extends Consumer<T> {}
 
+  /** Which of the values that arrive while a listener is busy it gets afterwards. */
+  public enum Backlog {
+    EACH,
+    NEWEST
+  }
+
+  /** Listeners that get each value. */
+  public ChangeListeners(Executor callbacks, Logger log, String subject) {
+    this(callbacks, log, subject, Backlog.EACH);
+  }
+
   /**
    * @param subject names the values in the log
    */
-  public ChangeListeners(Executor callbacks, Logger log, String subject) {
+  public ChangeListeners(Executor callbacks, Logger log, String subject, Backlog backlog) {
+    this.backlog = backlog;
     this.callbacks = callbacks;
     this.log = log;
     this.name = "a listener for " + subject;
@@ -46,7 +59,7 @@ public final class ChangeListeners<T> implements Registration {
   }
 
   public void report(T value) {
-    listeners.forEach(listener -> listener.report(value));
+    listeners.forEach(listener -> listener.reports.accept(value));
   }
 
   /** Follows the last value. Each listener gets what waits for it, even if it is removed later. */
@@ -62,24 +75,25 @@ public final class ChangeListeners<T> implements Registration {
 
   private final class Listener implements Registration {
     private final Consumer<? super T> consumer;
-    private final Executor calls;
+    private final Consumer<T> reports;
     private volatile boolean isClosed;
 
     Listener(Consumer<? super T> consumer) {
       this.consumer = consumer;
-      this.calls =
-          consumer instanceof Immediate
-              ? call -> ListenerCalls.runLogged(log, name, call)
-              : new ListenerCalls(callbacks, WAITING_MAX, log, name);
+      if (consumer instanceof Immediate) {
+        this.reports = value -> ListenerCalls.runLogged(log, name, () -> call(value));
+      } else if (backlog == Backlog.NEWEST) {
+        this.reports = new Bursts<>(callbacks, log, name, 1, newest -> call(newest.get(0)));
+      } else {
+        Executor calls = new ListenerCalls(callbacks, WAITING_MAX, log, name);
+        this.reports = value -> calls.execute(() -> call(value));
+      }
     }
 
-    void report(T value) {
-      calls.execute(
-          () -> {
-            if (!isClosed) {
-              consumer.accept(value);
-            }
-          });
+    private void call(T value) {
+      if (!isClosed) {
+        consumer.accept(value);
+      }
     }
 
     @Override
