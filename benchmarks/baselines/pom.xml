@@ -13,7 +13,7 @@
   <artifactId>cornerstone-benchmarks-baselines</artifactId>
   <packaging>pom</packaging>
   <name>Cornerstone benchmarks of other clients</name>
-  <description>Other clients of etcd, Curator with ZooKeeper, Hazelcast, and db-scheduler, each in its own jar; built only with -Pbaselines, never published.</description>
+  <description>Other clients of etcd, Curator with ZooKeeper, Hazelcast, db-scheduler, and our adapters for Spring and Kotlin, each in its own jar; built only with -Pbaselines, never published.</description>
 
   <modules>
     <module>jetcd</module>
@@ -21,6 +21,7 @@
     <module>curator</module>
     <module>hazelcast</module>
     <module>db-scheduler</module>
+    <module>adapters</module>
   </modules>
 
   <properties>

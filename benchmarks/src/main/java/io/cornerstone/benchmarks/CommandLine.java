@@ -36,7 +36,13 @@ public final class CommandLine {
 
   /** Returns the choices that a list with commas names; all by default. */
   public <T> List<T> select(String name, T[] all, Function<T, String> argument) {
-    String words = text(name, Arrays.stream(all).map(argument).collect(Collectors.joining(",")));
+    return select(
+        name, all, argument, Arrays.stream(all).map(argument).collect(Collectors.joining(",")));
+  }
+
+  /** Returns the choices that a list with commas names, or else those that the default names. */
+  public <T> List<T> select(String name, T[] all, Function<T, String> argument, String otherwise) {
+    String words = text(name, otherwise);
     return Arrays.stream(words.split(",", -1))
         .map(
             word ->

@@ -7,11 +7,16 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.cache.Cache;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedAccess;
+import io.cornerstone.recipes.CoordinatedDoubleBarrier;
+import io.cornerstone.recipes.CoordinatedGroup;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.LeaderTask;
+import io.cornerstone.recipes.discovery.Service;
+import io.cornerstone.recipes.discovery.ServiceRegistration;
 import io.cornerstone.recipes.election.Election;
+import io.cornerstone.recipes.group.Membership;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.Session;
@@ -20,27 +25,33 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Our recipes under the load of {@link RecipeComparison}, with the default settings except for the
  * timeout. Each line uses the {@link Coordinator} if that has a call for it. It has none to take
- * single items or batches, and none for a cache.
+ * single items or batches, none to add many members at once, and none for a cache. Subclasses
+ * replace calls by those for Spring or Kotlin.
  */
-public final class CornerstoneRecipes implements RecipeClient {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+public class CornerstoneRecipes implements RecipeClient {
+  protected static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Coordinator coordinator;
   private final Client client;
 
-  CornerstoneRecipes(String endpoint) {
-    this.coordinator =
+  protected CornerstoneRecipes(String endpoint) {
+    this(
         Coordinator.connect(
             ClientConfig.DEFAULT
                 .withEndpoints(List.of(endpoint))
                 .withCallTimeout(TIMEOUT)
-                .withConnectTimeout(TIMEOUT));
+                .withConnectTimeout(TIMEOUT)));
+  }
+
+  protected CornerstoneRecipes(Coordinator coordinator) {
+    this.coordinator = coordinator;
     this.client = coordinator.client();
     CompletableFuture<Session> opened = new CompletableFuture<>();
     try (Registration unused = coordinator.sessions().onSession(opened::complete)) {
@@ -68,8 +79,71 @@ public final class CornerstoneRecipes implements RecipeClient {
     return hold(coordinator.semaphore(name, permits));
   }
 
-  private static Step hold(CoordinatedAccess access) {
+  @Override
+  public Step readLock(String name) {
+    return hold(coordinator.readWriteLock(name).read());
+  }
+
+  @Override
+  public Step writeLock(String name) {
+    return hold(coordinator.readWriteLock(name).write());
+  }
+
+  @Override
+  public Step locks(List<String> names) {
+    return hold(coordinator.locks(names));
+  }
+
+  /** Returns a step that acquires a lock or a permit and releases it. */
+  protected Step hold(CoordinatedAccess access) {
     return () -> access.run(TIMEOUT, hold -> {});
+  }
+
+  @Override
+  public Step doubleBarrier(String name, int members) {
+    CoordinatedDoubleBarrier barrier = coordinator.doubleBarrier(name, members);
+    return () -> barrier.run(TIMEOUT, () -> {});
+  }
+
+  @Override
+  public Members group(String name) {
+    CoordinatedGroup group = coordinator.group(name);
+    return new Members() {
+      @Override
+      public Member join(byte[] value) {
+        Membership member = group.async().join(coordinator.sessions(), Bytes.of(value));
+        return next -> member.update(Bytes.of(next));
+      }
+
+      @Override
+      public void listen(IntConsumer onSize) throws InterruptedException {
+        CountDownLatch read = new CountDownLatch(1);
+        group.onChange(
+            members -> {
+              read.countDown();
+              onSize.accept(members.size());
+            });
+        read.await();
+      }
+    };
+  }
+
+  @Override
+  public Members service(String name) {
+    return new Members() {
+      private final Service<Bytes> service = new Service<>(client, name, Codec.BYTES);
+
+      @Override
+      public Member join(byte[] value) {
+        ServiceRegistration<Bytes> own = service.register(coordinator.sessions(), Bytes.of(value));
+        return next -> own.update(Bytes.of(next));
+      }
+
+      @Override
+      public void listen(IntConsumer onSize) throws InterruptedException {
+        coordinator.service(name, Codec.BYTES).onChange(all -> onSize.accept(all.size()));
+      }
+    };
   }
 
   @Override
@@ -158,10 +232,21 @@ public final class CornerstoneRecipes implements RecipeClient {
   }
 
   @Override
-  public void follow(String name, Runnable onChange) {
+  public void set(String node, byte[] value) {
+    client.kv().put(Bytes.of(node), Bytes.of(value)).join();
+  }
+
+  @Override
+  public void followConfig(String node, Runnable onChange) throws InterruptedException {
+    coordinator.config(node, Codec.BYTES, Bytes.EMPTY).onChange(value -> onChange.run());
+  }
+
+  @Override
+  public Step follow(String name, Runnable onChange) {
     Cache<Bytes> cache = Cache.open(client, name + "/", Codec.BYTES);
     cache.ready().join();
     AutoCloseable unused = cache.listen(changes -> changes.forEach(change -> onChange.run()));
+    return cache::close;
   }
 
   @Override

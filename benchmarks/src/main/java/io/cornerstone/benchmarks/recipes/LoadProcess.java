@@ -3,6 +3,7 @@ package io.cornerstone.benchmarks.recipes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.cornerstone.benchmarks.PeerResult;
+import io.cornerstone.benchmarks.recipes.RecipePlan.Contestant;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -15,25 +16,31 @@ import java.util.stream.Stream;
 /** A process that runs {@link RecipeLoad} with one library, a line at a time. */
 final class LoadProcess implements AutoCloseable {
   static final Path CURATOR_JAR = Path.of("benchmarks/baselines/curator/target/peer-curator.jar");
+  static final Path ADAPTERS_JAR =
+      Path.of("benchmarks/baselines/adapters/target/peer-adapters.jar");
   static final String ONLY_ERRORS = "-Dorg.slf4j.simpleLogger.defaultLogLevel=error";
 
   private final Process process;
 
-  private LoadProcess(String classPath, String mainClass) throws IOException {
+  private LoadProcess(Contestant who, String classPath, String mainClass) throws IOException {
     this.process =
-        new ProcessBuilder(java("-XX:+UseG1GC", ONLY_ERRORS, "-cp", classPath, mainClass))
+        new ProcessBuilder(
+                java("-XX:+UseG1GC", ONLY_ERRORS, "-cp", classPath, mainClass, who.argument()))
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
   }
 
-  static LoadProcess ofCornerstone() throws IOException {
-    return new LoadProcess(
-        System.getProperty("java.class.path"), CornerstoneRecipes.class.getName());
-  }
-
-  static LoadProcess ofCurator() throws IOException {
-    return new LoadProcess(
-        CURATOR_JAR.toString(), "io.cornerstone.benchmarks.curator.CuratorRecipes");
+  static LoadProcess of(Contestant who) throws IOException {
+    String root = "io.cornerstone.benchmarks.";
+    return switch (who) {
+      case CORNERSTONE, ETCD ->
+          new LoadProcess(
+              who, System.getProperty("java.class.path"), CornerstoneRecipes.class.getName());
+      case CURATOR -> new LoadProcess(who, CURATOR_JAR.toString(), root + "curator.CuratorRecipes");
+      case SPRING -> new LoadProcess(who, ADAPTERS_JAR.toString(), root + "adapters.SpringRecipes");
+      case KOTLIN, COROUTINES ->
+          new LoadProcess(who, ADAPTERS_JAR.toString(), root + "adapters.KotlinRecipes");
+    };
   }
 
   /** The command for a JVM of the comparison. */

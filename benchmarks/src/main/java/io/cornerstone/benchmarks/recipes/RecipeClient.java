@@ -1,5 +1,8 @@
 package io.cornerstone.benchmarks.recipes;
 
+import java.util.List;
+import java.util.function.IntConsumer;
+
 /**
  * A client with recipes under {@link RecipeLoad}. Each has its own connection and session, like a
  * process of its own. All methods block.
@@ -20,11 +23,43 @@ public interface RecipeClient extends AutoCloseable {
     void take(int count) throws Exception;
   }
 
+  /** A group or a service. The members and the listeners end with the client. */
+  interface Members {
+    /** A member of a group, or an instance of a service. */
+    @FunctionalInterface
+    interface Member {
+      /** Changes the value; need not wait for the answer. */
+      void update(byte[] value) throws Exception;
+    }
+
+    /** Adds a member that comes back after a lost session; does not wait for the answer. */
+    Member join(byte[] value) throws Exception;
+
+    /** Reports the number of members after each change. Returns when the first list is read. */
+    void listen(IntConsumer onSize) throws Exception;
+  }
+
   /** Returns a step that acquires a fair lock and releases it. */
   Step lock(String name);
 
   /** As {@link #lock}, with the best lock for a step that several threads run. */
   Step lockOfThreads(String name);
+
+  /** As {@link #lock}, for the read side of a read-write lock. */
+  Step readLock(String name);
+
+  /** As {@link #lock}, for the write side of a read-write lock. */
+  Step writeLock(String name);
+
+  /** Returns a step that acquires several locks together and releases them. */
+  Step locks(List<String> names);
+
+  /** Returns a step that enters a double barrier and leaves it. */
+  Step doubleBarrier(String name, int members);
+
+  Members group(String name);
+
+  Members service(String name);
 
   /** Returns a step that acquires a permit of a semaphore and releases it. */
   Step semaphore(String name, int permits);
@@ -55,8 +90,14 @@ public interface RecipeClient extends AutoCloseable {
   /** Writes the nodes {@code name/N} with {@code 0 <= N < count}; sends all requests at once. */
   void write(String name, int count, byte[] value) throws Exception;
 
-  /** Opens a cache of all nodes under a name and returns when it is filled. */
-  void follow(String name, Runnable onChange) throws Exception;
+  /** Changes the value of a node that exists. */
+  void set(String node, byte[] value) throws Exception;
+
+  /** Fills a cache of all nodes under a name, and returns a step that closes it. */
+  Step follow(String name, Runnable onChange) throws Exception;
+
+  /** Reads the configuration in a node, and reports its later changes. */
+  void followConfig(String node, Runnable onChange) throws Exception;
 
   /** Ends the session and thereby everything that the client holds. */
   @Override

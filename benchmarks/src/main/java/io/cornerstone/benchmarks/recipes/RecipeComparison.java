@@ -12,13 +12,13 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
  * Compares our recipes, on our server and on etcd, with Curator on ZooKeeper. Each contestant has a
  * server with one member that syncs its log to disk, and each library a process with the load. All
  * live for the whole run, so that one warm-up serves all rounds. The contestants take turns at each
- * line, and each round starts with another one; the tables show the medians.
+ * line, and each round starts with another one; the tables show the medians. Our Spring annotations
+ * and Kotlin calls can be contestants too, beside the plain calls.
  *
  * <pre>
  * mvn -q -ntp -Dquick -DskipTests -Pbaselines verify
@@ -85,8 +85,7 @@ public final class RecipeComparison {
       entrants.add(new Entrant(contestant, server, entrants.get(0).load(), new ArrayList<>()));
       return;
     }
-    LoadProcess load =
-        contestant == Contestant.CURATOR ? LoadProcess.ofCurator() : LoadProcess.ofCornerstone();
+    LoadProcess load = LoadProcess.of(contestant);
     stops.push(load::close);
     Entrant entrant = new Entrant(contestant, server, load, new ArrayList<>());
     entrants.add(entrant);
@@ -109,16 +108,19 @@ public final class RecipeComparison {
     }
   }
 
-  /** One table for each of our contestants, with the ratios to Curator if it took part. */
+  /** One table for each contestant, with the ratios to Curator, or else to our plain calls. */
   private void printTables() {
-    List<Entrant> curator =
-        entrants.stream().filter(entrant -> entrant.who() == Contestant.CURATOR).toList();
-    if (curator.size() == entrants.size()) {
-      print(curator);
+    Entrant reference =
+        entrants.stream()
+            .filter(entrant -> entrant.who() == Contestant.CURATOR)
+            .findAny()
+            .orElse(entrants.get(0));
+    if (entrants.size() == 1) {
+      print(entrants);
     }
     for (Entrant entrant : entrants) {
-      if (entrant.who() != Contestant.CURATOR) {
-        print(Stream.concat(Stream.of(entrant), curator.stream()).toList());
+      if (entrant.who() != reference.who()) {
+        print(List.of(entrant, reference));
       }
     }
   }

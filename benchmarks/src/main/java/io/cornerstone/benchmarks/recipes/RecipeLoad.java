@@ -6,6 +6,7 @@ import io.cornerstone.benchmarks.PeerResult;
 import io.cornerstone.benchmarks.PeerResult.Metric;
 import io.cornerstone.benchmarks.Stopwatch;
 import io.cornerstone.benchmarks.recipes.RecipeClient.Backlog;
+import io.cornerstone.benchmarks.recipes.RecipeClient.Members;
 import io.cornerstone.benchmarks.recipes.RecipeClient.Step;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -25,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
 /** The load for the recipes of each system. Each measurement has new clients and a new name. */
@@ -35,7 +37,8 @@ public final class RecipeLoad implements AutoCloseable {
   private static final int BATCH = 32;
   private static final int NODES = 100;
   private static final byte[] VALUE = new byte[256];
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final int READS_PER_WRITE = 9;
+  static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private final Connector connector;
   private final int clientsMax;
@@ -51,7 +54,7 @@ public final class RecipeLoad implements AutoCloseable {
   }
 
   /**
-   * @param clientsMax limits the clients of a line, for a test of the load itself
+   * @param clientsMax limits the clients, members and keys of a line, for a test of the load itself
    */
   RecipeLoad(Connector connector, int clientsMax) {
     this.connector = connector;
@@ -90,7 +93,14 @@ public final class RecipeLoad implements AutoCloseable {
           case LOCK_THREADS -> steps(time, 4, THREADS, client -> client.lockOfThreads(name));
           case ORDERS -> steps(time, 1, 1, client -> lockEachOrder(client, name));
           case ORDERS_THREADS -> steps(time, 1, 64, client -> lockEachOrder(client, name));
-          case SEMAPHORE -> steps(time, 16, 1, client -> client.semaphore(name, 4));
+          case READ_WRITE_8 -> steps(time, 8, 1, client -> readAndWrite(client, name));
+          case READ_WRITE_80 -> steps(time, 80, 1, client -> readAndWrite(client, name));
+          case SEMAPHORE_8 -> steps(time, 8, 1, client -> client.semaphore(name, 4));
+          case SEMAPHORE_80 -> steps(time, 80, 1, client -> client.semaphore(name, 4));
+          case LOCKS_3 -> locks(time, name, 3);
+          case LOCKS_30 -> locks(time, name, 30);
+          case BARRIER_4 -> barrier(time, name, 4);
+          case BARRIER_40 -> barrier(time, name, 40);
           case COUNTER -> steps(time, CLIENTS, 1, client -> client.counter(name));
           case SHARDED -> steps(time, CLIENTS, 1, client -> client.shardedCounter(name, CLIENTS));
           case SHARDED_THREADS ->
@@ -100,6 +110,14 @@ public final class RecipeLoad implements AutoCloseable {
           case CONSUMERS_100 -> consumers(time, name, 100);
           case DRAIN -> drain(time, name);
           case ELECTION -> election(time, name);
+          case GROUP_300 -> members(time, 300, client -> client.group(name));
+          case GROUP_3000 -> members(time, 3_000, client -> client.group(name));
+          case SERVICE_300 -> members(time, 300, client -> client.service(name));
+          case SERVICE_3000 -> members(time, 3_000, client -> client.service(name));
+          case CONFIG_5 -> new FollowerLoad(time).config(connectOne(), connect(5), name);
+          case CONFIG_50 -> new FollowerLoad(time).config(connectOne(), connect(50), name);
+          case CACHE_1000 -> largeCache(time, name, 1_000);
+          case CACHE_10000 -> largeCache(time, name, 10_000);
           case CACHE -> cache(time, name);
         };
     runAll(connected.stream().<Step>map(client -> client::close).toList());
@@ -110,6 +128,39 @@ public final class RecipeLoad implements AutoCloseable {
   private static Step lockEachOrder(RecipeClient client, String name) {
     AtomicInteger orders = new AtomicInteger();
     return () -> client.lock(name + "/" + orders.incrementAndGet()).run();
+  }
+
+  private static Step readAndWrite(RecipeClient client, String name) {
+    Step read = client.readLock(name);
+    Step write = client.writeLock(name);
+    AtomicInteger steps = new AtomicInteger();
+    return () -> (steps.incrementAndGet() % (READS_PER_WRITE + 1) == 0 ? write : read).run();
+  }
+
+  private Map<Metric, Double> locks(Duration time, String name, int count) throws Exception {
+    Step hold =
+        connectOne().locks(IntStream.range(0, count).mapToObj(i -> name + "/" + i).toList());
+    return Map.of(Metric.P50_MILLIS, FollowerLoad.medianMillis(time, hold));
+  }
+
+  /** A round begins when all members have left the previous one. */
+  private Map<Metric, Double> barrier(Duration time, String name, int members) throws Exception {
+    List<RecipeClient> clients = connect(members);
+    List<Step> round =
+        clients.stream().map(client -> client.doubleBarrier(name, clients.size())).toList();
+    return Map.of(Metric.P50_MILLIS, FollowerLoad.medianMillis(time, () -> runAll(round)));
+  }
+
+  private Map<Metric, Double> members(
+      Duration time, int count, Function<RecipeClient, Members> recipe) throws Exception {
+    return new FollowerLoad(time)
+        .members(
+            recipe.apply(connectOne()), recipe.apply(connectOne()), Math.min(count, clientsMax));
+  }
+
+  private Map<Metric, Double> largeCache(Duration time, String name, int keys) throws Exception {
+    return new FollowerLoad(time)
+        .cache(connectOne(), connectOne(), name, Math.min(keys, clientsMax));
   }
 
   /** The threads of each client repeat one step, as fast as they can. */
@@ -174,7 +225,7 @@ public final class RecipeLoad implements AutoCloseable {
             put.run();
           };
         };
-    Step first = producer.apply(connect(1).get(0));
+    Step first = producer.apply(connectOne());
     for (int i = 0; i < 2 * consumers.size(); i++) {
       first.run();
     }
@@ -244,7 +295,7 @@ public final class RecipeLoad implements AutoCloseable {
             allSaw.release();
           }
         };
-    RecipeClient writer = connect(1).get(0);
+    RecipeClient writer = connectOne();
     writer.write(name, NODES, VALUE);
     List<RecipeClient> followers = connect(100);
     runAll(followers.stream().<Step>map(client -> () -> client.follow(name, onChange)).toList());
@@ -260,6 +311,10 @@ public final class RecipeLoad implements AutoCloseable {
       seen += changes;
     } while (watch.nanos() < time.toNanos());
     return Map.of(Metric.PER_SECOND, seen / watch.seconds());
+  }
+
+  private RecipeClient connectOne() throws Exception {
+    return connect(1).get(0);
   }
 
   /** The clients are closed at the end of the measurement. */

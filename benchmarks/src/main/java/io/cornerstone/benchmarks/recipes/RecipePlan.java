@@ -25,9 +25,13 @@ record RecipePlan(
       """
       Usage: RecipeComparison
         --lines A,B             lock-1, lock-8, lock-64, lock-threads, orders, orders-threads,
-                                semaphore, counter, sharded, sharded-threads, queue,
-                                consumers-16, consumers-100, drain, election, cache (all)
-        --contestants A,B       cornerstone, etcd, curator (all)
+                                read-write-8, read-write-80, semaphore-8, semaphore-80,
+                                locks-3, locks-30, barrier-4, barrier-40, counter, sharded,
+                                sharded-threads, queue, consumers-16, consumers-100, drain,
+                                election, group-300, group-3000, service-300, service-3000,
+                                config-5, config-50, cache-1000, cache-10000, cache (all)
+        --contestants A,B       cornerstone, etcd, curator (these three); spring, kotlin and
+                                coroutines replace our plain calls where they have their own
         --rounds N              the table shows the medians (3)
         --warm-up SECONDS       for each line, before the first round (10)
         --seconds SECONDS       for each line in each round (2)
@@ -39,7 +43,10 @@ record RecipePlan(
   enum Contestant {
     CORNERSTONE("Cornerstone"),
     ETCD("Cornerstone on etcd"),
-    CURATOR("Curator");
+    CURATOR("Curator"),
+    SPRING("Spring annotations"),
+    KOTLIN("Kotlin, blocking"),
+    COROUTINES("Kotlin, suspending");
 
     private final String title;
 
@@ -75,7 +82,8 @@ record RecipePlan(
             words);
     return new RecipePlan(
         arguments.select("--lines", RecipeLine.values(), RecipeLine::argument),
-        arguments.select("--contestants", Contestant.values(), Contestant::argument),
+        arguments.select(
+            "--contestants", Contestant.values(), Contestant::argument, "cornerstone,etcd,curator"),
         arguments.count("--rounds", 3),
         seconds(arguments, "--warm-up", "10"),
         seconds(arguments, "--seconds", "2"),

@@ -1,5 +1,6 @@
 package io.cornerstone.benchmarks.recipes;
 
+import static io.cornerstone.benchmarks.recipes.LoadProcess.ADAPTERS_JAR;
 import static io.cornerstone.benchmarks.recipes.LoadProcess.CURATOR_JAR;
 import static io.cornerstone.benchmarks.recipes.LoadProcess.ONLY_ERRORS;
 import static io.cornerstone.benchmarks.recipes.LoadProcess.java;
@@ -34,6 +35,7 @@ public record RecipeServer(String endpoint, Runnable stop) {
           case CORNERSTONE -> SERVER_JAR;
           case ETCD -> etcd;
           case CURATOR -> CURATOR_JAR;
+          case SPRING, KOTLIN, COROUTINES -> ADAPTERS_JAR;
         };
     if (!Files.isRegularFile(program)) {
       throw new IllegalArgumentException(
@@ -43,7 +45,8 @@ public record RecipeServer(String endpoint, Runnable stop) {
 
   static RecipeServer start(Contestant contestant, Path etcd) throws IOException {
     return switch (contestant) {
-      case CORNERSTONE -> start("cornerstone", List.of(LAUNCHER.toAbsolutePath().toString()));
+      case CORNERSTONE, SPRING, KOTLIN, COROUTINES ->
+          start("cornerstone", List.of(LAUNCHER.toAbsolutePath().toString()));
       case ETCD -> start("etcd", List.of(etcd.toString()));
       case CURATOR -> startZooKeeper();
     };

@@ -22,7 +22,7 @@ class RecipeLoadIT {
         PeerResult result = load.measure(line, cluster.endpoints().get(0), Duration.ofMillis(50));
 
         assertThat(result.title()).isEqualTo(line.title());
-        assertThat(result.values().values()).singleElement().matches(Double::isFinite);
+        assertThat(result.values().values()).isNotEmpty().allMatch(Double::isFinite);
         assertThat(RecipePlan.USAGE).contains(line.argument());
       }
     }
@@ -52,6 +52,8 @@ class RecipeLoadIT {
 
     assertThat(plan.lines()).containsExactly(RecipeLine.DRAIN, RecipeLine.LOCK_8);
     assertThat(plan.contestants()).containsExactly(Contestant.ETCD);
+    assertThat(RecipePlan.parse().contestants())
+        .containsExactly(Contestant.CORNERSTONE, Contestant.ETCD, Contestant.CURATOR);
     assertThat(plan.duration()).hasMillis(500);
   }
 

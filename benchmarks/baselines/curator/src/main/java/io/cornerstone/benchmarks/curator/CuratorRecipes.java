@@ -2,19 +2,31 @@ package io.cornerstone.benchmarks.curator;
 
 import io.cornerstone.benchmarks.recipes.RecipeClient;
 import io.cornerstone.benchmarks.recipes.RecipeLoad;
+import java.io.Closeable;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import org.apache.curator.RetryPolicy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.api.BackgroundCallback;
 import org.apache.curator.framework.recipes.atomic.DistributedAtomicLong;
+import org.apache.curator.framework.recipes.barriers.DistributedDoubleBarrier;
 import org.apache.curator.framework.recipes.cache.CuratorCache;
 import org.apache.curator.framework.recipes.cache.CuratorCacheListener;
+import org.apache.curator.framework.recipes.cache.CuratorCacheListenerBuilder;
 import org.apache.curator.framework.recipes.leader.LeaderLatch;
+import org.apache.curator.framework.recipes.locks.InterProcessLock;
+import org.apache.curator.framework.recipes.locks.InterProcessMultiLock;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.recipes.locks.InterProcessReadWriteLock;
 import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
+import org.apache.curator.framework.recipes.nodes.PersistentNode;
 import org.apache.curator.framework.recipes.queue.SimpleDistributedQueue;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.apache.curator.retry.RetryNTimes;
@@ -29,7 +41,7 @@ public final class CuratorRecipes implements RecipeClient {
   private static final RetryPolicy RETRY_AT_ONCE = new RetryNTimes(Integer.MAX_VALUE, 0);
 
   private final CuratorFramework client;
-  private @Nullable LeaderLatch latch;
+  private final List<Closeable> recipes = new ArrayList<>();
   private @Nullable Future<Void> consumer;
 
   CuratorRecipes(String endpoint) throws InterruptedException {
@@ -47,11 +59,83 @@ public final class CuratorRecipes implements RecipeClient {
 
   @Override
   public Step lock(String name) {
-    InterProcessMutex mutex = new InterProcessMutex(client, name);
+    return hold(new InterProcessMutex(client, name));
+  }
+
+  @Override
+  public Step readLock(String name) {
+    return hold(new InterProcessReadWriteLock(client, name).readLock());
+  }
+
+  @Override
+  public Step writeLock(String name) {
+    return hold(new InterProcessReadWriteLock(client, name).writeLock());
+  }
+
+  @Override
+  public Step locks(List<String> names) {
+    return hold(new InterProcessMultiLock(client, names));
+  }
+
+  private static Step hold(InterProcessLock lock) {
     return () -> {
-      mutex.acquire();
-      mutex.release();
+      lock.acquire();
+      lock.release();
     };
+  }
+
+  /** An object of Curator serves one round, since it remembers that all have entered. */
+  @Override
+  public Step doubleBarrier(String name, int members) {
+    return () -> {
+      DistributedDoubleBarrier barrier = new DistributedDoubleBarrier(client, name, members);
+      barrier.enter();
+      barrier.leave();
+    };
+  }
+
+  /**
+   * The two parts of Curator's {@code GroupMember}, which has no listener, and would keep a cache
+   * for each member.
+   */
+  @Override
+  public Members group(String name) {
+    AtomicInteger count = new AtomicInteger();
+    return new Members() {
+      @Override
+      public Member join(byte[] value) {
+        String path = name + "/" + count.getAndIncrement();
+        PersistentNode node =
+            new PersistentNode(client, CreateMode.EPHEMERAL, false, path, value) {
+              @Override
+              protected void deleteNode() {
+                // The end of the session deletes all nodes at once.
+              }
+            };
+        recipes.add(node);
+        node.start();
+        return next -> {
+          node.waitForInitialCreate(CONNECT_MILLIS, TimeUnit.MILLISECONDS);
+          node.setData(next);
+        };
+      }
+
+      @Override
+      public void listen(IntConsumer onSize) throws Exception {
+        client.create().forPath(name); // Otherwise each of the first members would create it.
+        AtomicInteger size = new AtomicInteger(-1); // The cache reports the parent too.
+        fill(
+            CuratorCache.build(client, name),
+            changes(() -> onSize.accept(size.get()))
+                .forCreates(node -> onSize.accept(size.incrementAndGet())));
+      }
+    };
+  }
+
+  /** Curator's {@code ServiceCache} is a {@link CuratorCache} too, and adds the cost of JSON. */
+  @Override
+  public Members service(String name) {
+    return group(name);
   }
 
   /** Curator has one kind of mutex, in which each thread contends with a node of its own. */
@@ -145,7 +229,7 @@ public final class CuratorRecipes implements RecipeClient {
   @Override
   public void campaign(String name) throws Exception {
     LeaderLatch joined = new LeaderLatch(client, name);
-    latch = joined;
+    recipes.add(joined);
     joined.start();
     joined.await();
   }
@@ -160,12 +244,15 @@ public final class CuratorRecipes implements RecipeClient {
   @Override
   public void write(String name, int count, byte[] value) throws Exception {
     boolean isNew = client.checkExists().forPath(name + "/0") == null;
+    if (isNew) {
+      client.create().forPath(name); // Otherwise each node would fail once, and create it.
+    }
     CountDownLatch missing = new CountDownLatch(count);
     BackgroundCallback answered = (source, event) -> missing.countDown();
     for (int i = 0; i < count; i++) {
       String path = name + "/" + i;
       if (isNew) {
-        client.create().creatingParentsIfNeeded().inBackground(answered).forPath(path, value);
+        client.create().inBackground(answered).forPath(path, value);
       } else {
         client.setData().inBackground(answered).forPath(path, value);
       }
@@ -174,28 +261,55 @@ public final class CuratorRecipes implements RecipeClient {
   }
 
   @Override
-  public void follow(String name, Runnable onChange) throws Exception {
-    CountDownLatch filled = new CountDownLatch(1);
+  public void set(String node, byte[] value) throws Exception {
+    client.setData().forPath(node, value);
+  }
+
+  @Override
+  public Step follow(String name, Runnable onChange) throws InterruptedException {
     CuratorCache cache = CuratorCache.build(client, name);
-    cache
-        .listenable()
-        .addListener(
-            CuratorCacheListener.builder()
-                .forChanges((before, after) -> onChange.run())
-                .forInitialized(filled::countDown)
-                .build());
+    fill(cache, changes(onChange));
+    return cache::close;
+  }
+
+  @Override
+  public void followConfig(String node, Runnable onChange) throws InterruptedException {
+    fill(
+        CuratorCache.build(client, node, CuratorCache.Options.SINGLE_NODE_CACHE),
+        changes(onChange));
+  }
+
+  private static CuratorCacheListenerBuilder changes(Runnable onChange) {
+    return CuratorCacheListener.builder().forChanges((before, after) -> onChange.run());
+  }
+
+  private void fill(CuratorCache cache, CuratorCacheListenerBuilder listener)
+      throws InterruptedException {
+    CountDownLatch filled = new CountDownLatch(1);
+    cache.listenable().addListener(listener.forInitialized(filled::countDown).build());
+    recipes.add(cache);
     cache.start();
     filled.await();
   }
 
   @Override
   public void close() throws Exception {
-    if (latch != null) {
-      latch.close();
+    for (Closeable recipe : recipes) {
+      recipe.close();
     }
     if (consumer != null && !consumer.cancel(true)) {
       consumer.get(); // It has failed during the measurement.
     }
+    if (!recipes.isEmpty()) {
+      awaitBackgroundCalls();
+    }
     client.close();
+  }
+
+  /** Curator logs an error for each call that the close of its client cuts off. */
+  private void awaitBackgroundCalls() throws Exception {
+    CountDownLatch answered = new CountDownLatch(1);
+    client.checkExists().inBackground((source, event) -> answered.countDown()).forPath("/");
+    answered.await();
   }
 }
