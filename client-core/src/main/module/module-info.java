@@ -54,6 +54,8 @@ module io.cornerstone.client {
       io.cornerstone.recipes;
   exports io.cornerstone.internal.text to
       io.cornerstone.recipes,
+      io.cornerstone.server,
+      io.cornerstone.spring,
       io.cornerstone.testkit;
   exports io.cornerstone.protocol;
   exports io.cornerstone.protocol.batch to

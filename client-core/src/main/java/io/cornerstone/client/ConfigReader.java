@@ -9,6 +9,7 @@ import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.internal.input.TokenFile;
 import io.cornerstone.internal.input.TokenText;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Printable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;
@@ -89,7 +90,8 @@ final class ConfigReader {
             .toList();
     if (!unknown.isEmpty()) {
       throw new IllegalArgumentException(
-          "unknown settings: " + unknown + "; the known ones are " + String.join(", ", NAMES));
+          Printable.of(
+              "unknown settings: " + unknown + "; the known ones are " + String.join(", ", NAMES)));
     }
     source.values().forEach((name, value) -> requireNoToken(source, name, value));
     for (String name : FREE_TEXTS) {
@@ -311,7 +313,7 @@ final class ConfigReader {
       return GoDuration.parse(text).orElseGet(() -> Duration.parse(text));
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
-          label + " is not a duration: write 500ms, 1.5s or 2m, not " + shownText, e);
+          Printable.of(label + " is not a duration: write 500ms, 1.5s or 2m, not " + shownText), e);
     }
   }
 }

@@ -6,6 +6,7 @@ import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.EtcdctlVariables;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.Typed;
+import io.cornerstone.internal.text.Log;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -14,8 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The settings of a configuration before they are parsed.
@@ -30,7 +29,7 @@ record ConfigSource(
     Map<String, String> labels,
     Set<String> fromFile,
     boolean needsTls) {
-  private static final Logger LOG = LoggerFactory.getLogger(ConfigSource.class);
+  private static final Log LOG = Log.of(ConfigSource.class);
   private static final String OURS = "CORNERSTONE_CLIENT_";
   private static final String FILE = OURS + "CONFIG";
   private static final String ETCDCTL_TOKEN = "ETCDCTL_AUTH_JWT_TOKEN";

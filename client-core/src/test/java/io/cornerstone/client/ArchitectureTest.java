@@ -19,6 +19,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.cornerstone.client.internal.bulk.BulkPut;
 import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.Set;
@@ -134,7 +135,9 @@ class ArchitectureTest {
         .resideInAPackage("..internal.flow..")
         .should()
         .dependOnClassesThat(
-            resideInAPackage("io.cornerstone..").and(not(resideInAPackage("..internal.flow.."))))
+            resideInAPackage("io.cornerstone..")
+                .and(not(resideInAPackage("..internal.flow..")))
+                .and(not(equivalentTo(Log.class))))
         .check(CLASSES);
   }
 

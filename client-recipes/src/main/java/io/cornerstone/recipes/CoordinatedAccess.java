@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Throwables;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.coordinator.internal.Acquisition;
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
 import io.cornerstone.recipes.coordinator.internal.AwaitedStage;
@@ -157,11 +158,11 @@ public class CoordinatedAccess {
     if (holdTimeout != null) {
       throw new IllegalStateException(
           "a hold timeout interrupts work, and acquire has none; use run or call for "
-              + cluster.title());
+              + Printable.of(cluster.title()));
     } else if (cluster.isBlockedByCaller(lock)) {
       throw new IllegalStateException(
           "acquire is not reentrant, and would wait for %s, which this thread holds; use run or call"
-              .formatted(cluster.title()));
+              .formatted(Printable.of(cluster.title())));
     }
     try {
       DetachedHold own = cluster.acquireDetached(deadline);

@@ -9,6 +9,7 @@ import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
 import io.cornerstone.recipes.coordinator.internal.NoSession;
@@ -142,7 +143,8 @@ public final class CoordinatedDoubleBarrier {
     Deadline deadline = context.deadline(timeout).withAttempt();
     if (!state.compareAndSet(Step.NEW, Step.ENTERING)
         && !state.compareAndSet(Step.OUTSIDE, Step.ENTERING)) {
-      throw new IllegalStateException("double barrier " + name + " was entered already");
+      throw new IllegalStateException(
+          "double barrier " + Printable.of(name) + " was entered already");
     }
     State next = Step.OUTSIDE;
     try (Registration unused = context.names().claim(name, NameUse.DOUBLE_BARRIER)) {
@@ -230,7 +232,7 @@ public final class CoordinatedDoubleBarrier {
     if (state.get() == Step.NEW && entered.contains(name)) {
       throw new IllegalStateException(
           "double barrier %s was entered through another object; each call of doubleBarrier returns a new member, so call leave on the object that has entered, or use run"
-              .formatted(name));
+              .formatted(Printable.of(name)));
     }
     if (!(state.get() instanceof Inside inside) || !state.compareAndSet(inside, Step.LEAVING)) {
       return;

@@ -2,6 +2,7 @@ package io.cornerstone.recipes;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobStore;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobView;
@@ -115,7 +116,9 @@ public final class CoordinatedJob implements AutoCloseable {
   public void delete() throws InterruptedException {
     if (!context.get(store().delete())) {
       throw new IllegalStateException(
-          "the job " + name + " is still scheduled or running; close it on all instances first");
+          "the job "
+              + Printable.of(name)
+              + " is still scheduled or running; close it on all instances first");
     }
   }
 
@@ -138,10 +141,11 @@ public final class CoordinatedJob implements AutoCloseable {
   private void requireJob(CompletableFuture<Boolean> exists) throws InterruptedException {
     if (!context.get(exists)) {
       throw new IllegalStateException(
-          scheduler.keepsStored(name)
-              ? "the cluster has no keys of the job %s; this instance is registering the job again, so repeat the call"
-                  .formatted(name)
-              : "no instance has scheduled a job with the name " + name);
+          Printable.of(
+              scheduler.keepsStored(name)
+                  ? "the cluster has no keys of the job %s; this instance is registering the job again, so repeat the call"
+                      .formatted(name)
+                  : "no instance has scheduled a job with the name " + name));
     }
   }
 }

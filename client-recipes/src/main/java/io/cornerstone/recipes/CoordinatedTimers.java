@@ -7,6 +7,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.coordinator.internal.timers.LastCreation;
@@ -115,8 +116,9 @@ public final class CoordinatedTimers<T> {
     }
     if (schedule.isNeverDue()) {
       throw new IllegalArgumentException(
-          "the schedule %s is never due, since no date matches it; correct it, or call cancel to remove the timer"
-              .formatted(ScheduleText.display(schedule.toString())));
+          Printable.of(
+              "the schedule %s is never due, since no date matches it; correct it, or call cancel to remove the timer"
+                  .formatted(ScheduleText.display(schedule.toString()))));
     }
   }
 

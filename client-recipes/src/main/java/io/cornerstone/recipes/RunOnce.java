@@ -10,6 +10,8 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.NoSession;
 import io.cornerstone.recipes.internal.layout.OnceRecord;
@@ -25,12 +27,10 @@ import java.util.List;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One call of {@link Coordinator#once}: the work runs under a lock, unless a record exists. */
 final class RunOnce {
-  private static final Logger LOG = LoggerFactory.getLogger(RunOnce.class);
+  private static final Log LOG = Log.of(RunOnce.class);
 
   /** A waiter reads the record after this time, so one that has died delays no other for longer. */
   private static final Duration ROUND = Duration.ofSeconds(5);
@@ -65,7 +65,7 @@ final class RunOnce {
     requireNonNull(work, "work");
     context.lifecycle().requireAdmitted();
     if (lock.isHeldByCaller()) { // It is reentrant, so it would admit this call.
-      throw new IllegalStateException("the work of once waits for itself: " + name);
+      throw new IllegalStateException("the work of once waits for itself: " + Printable.of(name));
     }
     boolean isLogged = false;
     while (!isDone(deadline)) {
@@ -79,13 +79,13 @@ final class RunOnce {
         } else if (hasBegun) {
           throw e;
         } else if (deadline.leftNanos() == 0) {
-          throw new TimeoutException(late(deadline, e.getMessage()));
+          throw new TimeoutException(Printable.of(late(deadline, e.getMessage())));
         }
       } catch (TimeoutException e) {
         if (hasBegun) {
           throw e;
         } else if (deadline.leftNanos() == 0) {
-          throw new TimeoutException(late(deadline, e.getMessage()));
+          throw new TimeoutException(Printable.of(late(deadline, e.getMessage())));
         } else if (!isLogged) {
           LOG.info("waiting for {} to complete: {}", name, e.getMessage());
           isLogged = true;
@@ -142,7 +142,8 @@ final class RunOnce {
         throw RunOnce.<E>ofWork(cutOff.thrown().get());
       }
       Thread.interrupted(); // The exception stands for it.
-      throw new InterruptedException("the work was interrupted, and does not count: " + name);
+      throw new InterruptedException(
+          "the work was interrupted, and does not count: " + Printable.of(name));
     }
     record(hold);
     return true;

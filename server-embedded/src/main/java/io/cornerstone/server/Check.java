@@ -2,6 +2,7 @@ package io.cornerstone.server;
 
 import com.google.errorprone.annotations.FormatMethod;
 import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.text.Printable;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -184,7 +185,7 @@ final class Check {
   @FormatMethod
   private static void require(boolean holds, String format, Object... arguments) {
     if (!holds) {
-      throw new IllegalArgumentException(format.formatted(arguments));
+      throw new IllegalArgumentException(Printable.of(format.formatted(arguments)));
     }
   }
 }

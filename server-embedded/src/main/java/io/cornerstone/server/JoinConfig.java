@@ -2,6 +2,7 @@ package io.cornerstone.server;
 
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.SecretCertificates;
+import io.cornerstone.internal.text.Printable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -180,7 +181,7 @@ public final class JoinConfig {
     if (!CLUSTER_NAME.matcher(Check.notNull("name", name)).matches()) {
       throw new IllegalArgumentException(
           "a cluster name has 1 to 63 ASCII letters, digits, dots, dashes and underscores: \"%s\""
-              .formatted(name));
+              .formatted(Printable.of(name)));
     }
     return with(copy -> copy.clusterName = Optional.of(name));
   }

@@ -1,5 +1,7 @@
 package io.cornerstone.server;
 
+import io.cornerstone.internal.text.Printable;
+
 /**
  * Thrown if a server cannot start, for instance because a port is in use or the data directory is
  * damaged. The message is a single line that names the cause.
@@ -9,11 +11,11 @@ public final class ServerStartException extends RuntimeException {
 
   /** Creates an exception with a message of one line. */
   public ServerStartException(String message) {
-    super(message);
+    super(Printable.ofNullable(message));
   }
 
   /** Creates an exception with a message of one line and its cause. */
   public ServerStartException(String message, Throwable cause) {
-    super(message, cause);
+    super(Printable.ofNullable(message), cause);
   }
 }

@@ -91,7 +91,7 @@ public final class ConsoleCommand {
       error = "cannot start: " + e.getMessage();
     }
     String printable = UrlLogins.hide(TokenText.hide(String.valueOf(error)));
-    process.err().println("cornerstone console: " + printable);
+    process.remark("cornerstone console: " + printable);
     return exitCode;
   }
 

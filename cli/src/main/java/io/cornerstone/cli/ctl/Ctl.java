@@ -192,7 +192,7 @@ public final class Ctl {
         e instanceof UnmatchedArgumentException unmatched
             ? unknown(unmatched)
             : String.valueOf(e.getMessage()));
-    console.err().println("Run '" + name(at) + " --help' for usage.");
+    console.remark("Run '" + name(at) + " --help' for usage.");
     return Failure.ERROR;
   }
 
@@ -214,7 +214,7 @@ public final class Ctl {
   }
 
   private void printError(String text) {
-    console.err().println("Error: " + withoutSecrets(text));
+    console.remark("Error: " + withoutSecrets(text));
   }
 
   private static String withoutSecrets(String text) {

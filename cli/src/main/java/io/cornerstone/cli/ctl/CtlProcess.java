@@ -42,7 +42,7 @@ public final class CtlProcess {
     try {
       return command.applyAsInt(RawArguments.of(arguments, RawArguments.COMMAND_LINE), console);
     } catch (Failure e) {
-      console.err().println("Error: " + e.text());
+      console.remark("Error: " + e.text());
       return e.exitCode();
     }
   }

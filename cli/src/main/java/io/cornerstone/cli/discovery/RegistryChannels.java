@@ -7,6 +7,7 @@ import io.cornerstone.internal.input.HostChannels;
 import io.cornerstone.internal.input.HostLookups;
 import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.library.ConnectDeadline;
 import io.cornerstone.protocol.library.DialingCredentials;
 import io.grpc.ChannelCredentials;
@@ -20,12 +21,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Creates gRPC channels to the registry. */
 final class RegistryChannels {
-  private static final Logger log = LoggerFactory.getLogger(RegistryChannels.class);
+  private static final Log log = Log.of(RegistryChannels.class);
 
   /** The port of an endpoint without one, as in etcd. */
   private static final int PORT_OF_GRPC = 443;

@@ -2,13 +2,12 @@ package io.cornerstone.cli.discovery;
 
 import io.cornerstone.cli.discovery.Registry.RefusedException;
 import io.cornerstone.cli.v2.client.V2Client;
+import io.cornerstone.internal.text.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Discovers the initial members through a registry in another cluster, compatible with etcd's v2
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Failed requests are retried.
  */
 public final class RegistryDiscovery {
-  private static final Logger log = LoggerFactory.getLogger(RegistryDiscovery.class);
+  private static final Log log = Log.of(RegistryDiscovery.class);
   private static final Duration POLL = Duration.ofMillis(500);
   private static final Duration RETRY_MIN = Duration.ofSeconds(1);
   private static final Duration RETRY_MAX = Duration.ofSeconds(30);

@@ -1,17 +1,15 @@
 package io.cornerstone.cli.flags;
 
 import io.cornerstone.internal.input.UrlLogins;
+import io.cornerstone.internal.text.Printable;
 
 /** Reduces messages to a single line; they may contain text from the user or the system. */
 public final class OneLine {
   private OneLine() {}
 
-  /**
-   * Replaces each run of control characters, line breaks included, with one space, and hides the
-   * logins of URLs.
-   */
+  /** Escapes control characters, line breaks included, and hides the logins of URLs. */
   public static String of(String text) {
-    return UrlLogins.hide(text.replaceAll("\\p{Cntrl}+", " ").strip());
+    return UrlLogins.hide(Printable.of(text.strip()));
   }
 
   /**

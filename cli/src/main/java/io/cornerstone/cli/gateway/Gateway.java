@@ -1,5 +1,6 @@
 package io.cornerstone.cli.gateway;
 
+import io.cornerstone.internal.text.Log;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInitializer;
@@ -24,8 +25,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Forwards each TCP connection to one member of a cluster. It does not interpret the bytes: TLS,
@@ -45,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe. The threads of a gateway do not keep the JVM running.
  */
 public final class Gateway implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(Gateway.class);
+  private static final Log log = Log.of(Gateway.class);
   private static final int THREADS_MAX = 4;
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 

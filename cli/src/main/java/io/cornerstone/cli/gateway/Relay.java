@@ -1,20 +1,19 @@
 package io.cornerstone.cli.gateway;
 
+import io.cornerstone.internal.text.Log;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.grpc.netty.shaded.io.netty.channel.socket.SocketChannel;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Copies the bytes of one socket to another one on the same event loop. It stops reading while the
  * other socket's write buffer is full, so a slow receiver slows the sender down.
  */
 final class Relay extends ChannelInboundHandlerAdapter {
-  private static final Logger log = LoggerFactory.getLogger(Relay.class);
+  private static final Log log = Log.of(Relay.class);
 
   private final SocketChannel source;
   private final SocketChannel target;

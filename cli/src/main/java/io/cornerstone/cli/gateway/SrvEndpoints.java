@@ -3,6 +3,7 @@ package io.cornerstone.cli.gateway;
 import io.cornerstone.cli.discovery.SrvLookup;
 import io.cornerstone.cli.discovery.SystemSrvLookup;
 import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.text.Log;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -11,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the endpoints of a cluster in the SRV records {@code _etcd-client-ssl._tcp} and {@code
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * return an empty list if there is no usable one.
  */
 public final class SrvEndpoints {
-  private static final Logger log = LoggerFactory.getLogger(SrvEndpoints.class);
+  private static final Log log = Log.of(SrvEndpoints.class);
   private static final String TLS_SERVICE = "_etcd-client-ssl";
   private static final String SERVICE = "_etcd-client";
 

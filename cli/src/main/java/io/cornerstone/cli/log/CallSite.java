@@ -1,10 +1,14 @@
 package io.cornerstone.cli.log;
 
+import io.cornerstone.internal.text.Log;
+import java.util.Set;
+
 /** Finds the code location that a line was logged from. */
 final class CallSite {
   private static final StackWalker WALKER = StackWalker.getInstance();
   private static final String OWN = CallSite.class.getPackageName() + ".";
-  private static final String SERVER_LOG = "io.cornerstone.server.env.ServerLog";
+  private static final Set<String> WRAPPERS =
+      Set.of(Log.class.getName(), "io.cornerstone.server.env.ServerLog");
 
   private CallSite() {}
 
@@ -27,7 +31,7 @@ final class CallSite {
 
   private static boolean isCaller(StackWalker.StackFrame frame) {
     final String name = frame.getClassName();
-    return !name.startsWith(OWN) && !name.startsWith("org.slf4j.") && !name.equals(SERVER_LOG);
+    return !name.startsWith(OWN) && !name.startsWith("org.slf4j.") && !WRAPPERS.contains(name);
   }
 
   private static String text(StackWalker.StackFrame frame) {

@@ -1,6 +1,7 @@
 package io.cornerstone.cli.log;
 
 import com.google.gson.stream.JsonWriter;
+import io.cornerstone.internal.text.Printable;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -55,7 +56,7 @@ final class LogLayout {
   private static String console(LogLine line) throws IOException {
     final StringWriter text = new StringWriter();
     text.append(time(line)).append('\t').append(level(line)).append('\t').append(line.caller());
-    text.append('\t').append(line.message().text().replaceAll("\\p{Cntrl}+", " "));
+    text.append('\t').append(Printable.of(line.message().text()));
     if (!line.message().fields().isEmpty()) {
       text.append('\t');
       try (JsonWriter json = writer(text)) {

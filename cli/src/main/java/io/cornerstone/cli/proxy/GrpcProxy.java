@@ -7,6 +7,7 @@ import io.cornerstone.cli.proxy.port.ProxyPages;
 import io.cornerstone.cli.proxy.upstream.Upstreams;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.library.LibraryCheck;
 import io.cornerstone.server.env.Scheduler;
@@ -25,8 +26,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A proxy that serves the etcd v3 API to many clients. Their watchers share few watches at the
@@ -41,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  */
 public final class GrpcProxy implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(GrpcProxy.class);
+  private static final Log log = Log.of(GrpcProxy.class);
 
   private final ProxyConfig.Settings settings;
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();

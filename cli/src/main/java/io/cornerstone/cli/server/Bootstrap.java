@@ -14,6 +14,7 @@ import io.cornerstone.cli.v2.client.V2Client;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.server.ClusterConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
@@ -32,15 +33,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Discovers the initial cluster members, by DNS or a registry, if the flags do not list them. A
  * member that already has data skips discovery.
  */
 final class Bootstrap {
-  private static final Logger log = LoggerFactory.getLogger(Bootstrap.class);
+  private static final Log log = Log.of(Bootstrap.class);
 
   private final FlagValues values;
   private final ServerConfig config; // Without the discovered members.

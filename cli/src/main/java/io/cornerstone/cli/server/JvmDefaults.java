@@ -2,9 +2,9 @@ package io.cornerstone.cli.server;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
+import io.cornerstone.internal.text.Log;
 import java.lang.management.ManagementFactory;
 import java.security.Security;
-import org.slf4j.LoggerFactory;
 
 /**
  * The settings of the JVM that a running program can still change. They also apply to {@code java
@@ -65,7 +65,7 @@ final class JvmDefaults {
       jvm.setVMOption(FREE_PERCENT_MAX, "40");
     }
     if (isUnset(jvm, G1)) {
-      LoggerFactory.getLogger(JvmDefaults.class)
+      Log.of(JvmDefaults.class)
           .info("the JVM uses its default collector; start with bin/cornerstone to save memory");
     }
   }

@@ -19,6 +19,7 @@ import io.cornerstone.cli.settings.ServerFlags;
 import io.cornerstone.cli.settings.ServerSettings;
 import io.cornerstone.cli.utl.SnapshotCommand;
 import io.cornerstone.cli.utl.UtlCommand;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.protocol.library.LibraryCheck;
 import io.cornerstone.server.ServerConfig;
 import java.io.PrintStream;
@@ -137,7 +138,9 @@ public final class Main {
       return ServerSettings.toConfig(values);
     } catch (BadUsageException e) {
       if (values.isFromFile()) {
-        values.warnings().forEach(line -> err.println("cornerstone-server: warning: " + line));
+        values
+            .warnings()
+            .forEach(line -> err.println("cornerstone-server: warning: " + Printable.of(line)));
       }
       throw e;
     }

@@ -1,5 +1,6 @@
 package io.cornerstone.cli.server;
 
+import io.cornerstone.internal.text.Log;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -11,8 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Waits for the previous process on the data directory to exit. A supervisor may kill a member and
@@ -23,7 +22,7 @@ final class Predecessor {
   /** An orderly shutdown transfers the leadership first, which takes up to seven seconds. */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  private static final Logger log = LoggerFactory.getLogger(Predecessor.class);
+  private static final Log log = Log.of(Predecessor.class);
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   private Predecessor() {}

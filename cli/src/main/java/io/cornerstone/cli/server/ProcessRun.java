@@ -12,6 +12,7 @@ import io.cornerstone.cli.settings.JoinSettings;
 import io.cornerstone.cli.settings.TlsWarnings;
 import io.cornerstone.cli.systemd.Systemd;
 import io.cornerstone.cli.v2.V2Api;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.library.LibraryCheck;
 import io.cornerstone.server.ClusterInstance;
 import io.cornerstone.server.EmbeddedServer;
@@ -31,8 +32,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs one member for the lifetime of the process. On {@code SIGTERM} and {@code SIGINT} the JVM
@@ -40,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * treat the JVM's own exit codes for signals (143 and 130) as a crash.
  */
 final class ProcessRun {
-  private static final Logger log = LoggerFactory.getLogger(ProcessRun.class);
+  private static final Log log = Log.of(ProcessRun.class);
 
   /** Delays housekeeping, so that it does not slow the start and short-lived processes skip it. */
   private static final Duration HOUSEKEEPING_DELAY = Duration.ofSeconds(10);

@@ -3,6 +3,7 @@ package io.cornerstone.cli.server;
 import com.sun.management.OperatingSystemMXBean;
 import io.cornerstone.cli.flags.ExitCode;
 import io.cornerstone.cli.flags.OneLine;
+import io.cornerstone.internal.text.Log;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -28,8 +29,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The class-data archive, which shortens later starts (class-data sharing). If there is none, the
@@ -43,7 +42,7 @@ final class SharedArchive {
    */
   static final boolean HAS_PROFILES = Runtime.version().feature() >= 25;
 
-  private static final Logger log = LoggerFactory.getLogger(SharedArchive.class);
+  private static final Log log = Log.of(SharedArchive.class);
   private static final String KEY = "cornerstone.archive";
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration LOCK_AGE_MAX = TIMEOUT.plusMinutes(1);

@@ -2,12 +2,12 @@ package io.cornerstone.cli.systemd;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.cornerstone.internal.text.Log;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.unix.DomainSocketAddress;
 import io.grpc.netty.shaded.io.netty.channel.unix.Socket;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import org.slf4j.LoggerFactory;
 
 /**
  * The {@code sd_notify} protocol for units with {@code Type=notify}. Only commands use it: an
@@ -25,7 +25,7 @@ public final class Systemd {
     try {
       send(address, "READY=1".getBytes(US_ASCII));
     } catch (IOException | RuntimeException | LinkageError e) {
-      LoggerFactory.getLogger(Systemd.class)
+      Log.of(Systemd.class)
           .error("cannot send READY=1 to NOTIFY_SOCKET: socket={} error={}", address, e.toString());
     }
   }

@@ -10,6 +10,7 @@ import io.cornerstone.cli.v2.tree.Tree;
 import io.cornerstone.cli.v2.tree.V2Error;
 import io.cornerstone.cli.v2.tree.V2Exception;
 import io.cornerstone.cli.v2.tree.Write;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.http.HttpCall;
@@ -23,12 +24,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Serves {@code /v2/keys}, and removes expired nodes while this member leads. */
 final class KeysEndpoint {
-  private static final Logger log = LoggerFactory.getLogger(KeysEndpoint.class);
+  private static final Log log = Log.of(KeysEndpoint.class);
 
   private final MemberApi member;
   private final Clock clock;

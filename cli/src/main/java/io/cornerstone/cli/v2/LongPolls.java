@@ -5,6 +5,7 @@ import io.cornerstone.cli.v2.tree.Layout;
 import io.cornerstone.cli.v2.tree.Tree;
 import io.cornerstone.cli.v2.tree.V2Error;
 import io.cornerstone.cli.v2.tree.V2Exception;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.http.HttpCall;
@@ -17,8 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The requests that wait for events. Each has a position in the window of events, and no queue: if
@@ -32,7 +31,7 @@ final class LongPolls {
   /** A stream waits for its client after this much data. */
   private static final int BURST_CHARS = 64 << 10;
 
-  private static final Logger log = LoggerFactory.getLogger(LongPolls.class);
+  private static final Log log = Log.of(LongPolls.class);
 
   private final MemberApi member;
   private final Executor thread;

@@ -4,14 +4,13 @@ import com.google.gson.JsonObject;
 import io.cornerstone.cli.v2.tree.V2Error;
 import io.cornerstone.cli.v2.tree.V2Exception;
 import io.cornerstone.internal.environment.Completions;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.http.HttpCall;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.ReadAllowance;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sends responses with the headers and error formats of the v2 API. Thread-safe. */
 final class Replies {
@@ -21,7 +20,7 @@ final class Replies {
   /** The result of a handler that has responded already. */
   static final CompletableFuture<Void> SENT = CompletableFuture.allOf();
 
-  private static final Logger log = LoggerFactory.getLogger(Replies.class);
+  private static final Log log = Log.of(Replies.class);
   private static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
   private static final String INDEX = "X-Etcd-Index";
 

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.cornerstone.cli.v2.tree.Layout;
 import io.cornerstone.cli.v2.tree.V2Error;
 import io.cornerstone.cli.v2.tree.V2Exception;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchRequest;
@@ -29,12 +30,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Admits, authenticates and routes the requests below {@code /v2/}, and runs the periodic work. */
 public final class V2Api implements HttpExtension {
-  private static final Logger log = LoggerFactory.getLogger(V2Api.class);
+  private static final Log log = Log.of(V2Api.class);
   private static final Duration TICK = Duration.ofMillis(500);
 
   /**

@@ -60,7 +60,7 @@ class ProcessLogTest {
     write(log(LogSettings.DEFAULT.withFormat(LogSettings.Format.CONSOLE)), "lost\n: peer={}", "a");
     assertThat(lines)
         .containsExactly(
-            "1970-01-01T00:00:01.500000Z\twarn\tmember/RaftLoop.java:12\tlost "
+            "1970-01-01T00:00:01.500000Z\twarn\tmember/RaftLoop.java:12\tlost\\n"
                 + "\t{\"peer\":\"a\"}\n");
   }
 

@@ -158,7 +158,7 @@ class CommandLineTest {
   @Test
   void errorsAreASingleLine() {
     assertThatThrownBy(() -> read("--log-level=a\n\tb"))
-        .hasMessageStartingWith("invalid value \"a b\" for flag --log-level");
+        .hasMessageStartingWith("invalid value \"a\\n\\tb\" for flag --log-level");
   }
 
   @Test

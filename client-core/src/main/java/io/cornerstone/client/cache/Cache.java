@@ -12,6 +12,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.WatchBatch;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.StatusCode;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -24,8 +25,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A local copy of a range of keys, with decoded values, that a watch keeps up to date.
@@ -59,7 +58,7 @@ import org.slf4j.LoggerFactory;
  * @param <V> the type of the values
  */
 public final class Cache<V> implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Cache.class);
+  private static final Log LOG = Log.of(Cache.class);
 
   private final KeyRange range;
   private final Executor executor;

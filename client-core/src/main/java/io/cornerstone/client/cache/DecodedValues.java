@@ -6,6 +6,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEvent;
+import io.cornerstone.internal.text.Printable;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,8 @@ final class DecodedValues<V> {
     } catch (OutOfMemoryError e) {
       throw e; // The value may be valid, so the cache must fail instead of skipping it.
     } catch (Throwable e) {
-      failures.put(kv, new IllegalArgumentException("cannot decode the value: " + e, e));
+      failures.put(
+          kv, new IllegalArgumentException(Printable.of("cannot decode the value: " + e), e));
     }
   }
 

@@ -19,6 +19,7 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.keys.CopyCheck;
 import io.cornerstone.internal.keys.KeyOrder;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
@@ -28,8 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Supplies a cache with content: lists the range in pages at one revision, watches from the next

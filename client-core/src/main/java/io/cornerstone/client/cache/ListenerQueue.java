@@ -4,14 +4,13 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.internal.callback.SerialTasks;
 import io.cornerstone.client.internal.flow.Backlogs;
 import io.cornerstone.internal.environment.ListenerCalls;
+import io.cornerstone.internal.text.Log;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The pending calls to one listener. Calls are added while the cache holds its lock, which defines
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class ListenerQueue<V> {
   static final int CHANGES_MAX = 10_000;
 
-  private static final Logger LOG = LoggerFactory.getLogger(Cache.class);
+  private static final Log LOG = Log.of(Cache.class);
 
   private final CacheListener<V> listener;
   private final SerialTasks tasks;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.internal.input.Typed;
+import io.cornerstone.internal.text.Printable;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 
@@ -89,7 +90,7 @@ public interface Codec<T> {
       if (e instanceof InterruptedException) {
         Thread.currentThread().interrupt();
       }
-      throw new IllegalArgumentException("cannot " + verb + " the value: " + e, e);
+      throw new IllegalArgumentException(Printable.of("cannot " + verb + " the value: " + e), e);
     }
   }
 

@@ -2,6 +2,7 @@ package io.cornerstone.client.json;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.internal.text.Printable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -42,7 +43,8 @@ record JsonCodec<T>(String type, Codec.CheckedEncoder<T> encoder, Parser<T> pars
     try {
       return encoder.encode(value);
     } catch (Exception e) {
-      throw new IllegalArgumentException("cannot write " + type + " as JSON: " + e, e);
+      throw new IllegalArgumentException(
+          Printable.of("cannot write " + type + " as JSON: " + e), e);
     }
   }
 
@@ -52,7 +54,8 @@ record JsonCodec<T>(String type, Codec.CheckedEncoder<T> encoder, Parser<T> pars
     try {
       value = parser.parse(bytes);
     } catch (Exception e) {
-      throw new IllegalArgumentException("cannot read " + type + " from JSON: " + e, e);
+      throw new IllegalArgumentException(
+          Printable.of("cannot read " + type + " from JSON: " + e), e);
     }
     if (value == null) {
       throw new IllegalArgumentException("cannot read " + type + " from JSON: it is empty or null");

@@ -1,14 +1,13 @@
 package io.cornerstone.internal.environment;
 
+import io.cornerstone.internal.text.Log;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns once when a blocking call waits on a thread of Reactor that must not block. Thread-safe.
  */
 final class EventLoopWarning {
-  private static final Logger LOG = LoggerFactory.getLogger(EventLoopWarning.class);
+  private static final Log LOG = Log.of(EventLoopWarning.class);
 
   /** Reactor marks the event loops of WebFlux, and the threads of its parallel schedulers. */
   private static final String MARKER = "reactor.core.scheduler.NonBlocking";

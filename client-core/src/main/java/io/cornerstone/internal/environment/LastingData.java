@@ -1,9 +1,9 @@
 package io.cornerstone.internal.environment;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.text.Log;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns once for each client if data that must outlast all processes goes to an embedded member
@@ -42,7 +42,7 @@ public final class LastingData {
   public void noteUse(String recipe, String name) {
     String setting = remedy.get() == null ? null : remedy.getAndSet(null);
     if (setting != null) {
-      LoggerFactory.getLogger(LastingData.class)
+      Log.of(LastingData.class)
           .warn(
               "the embedded member keeps {} {} in a temporary directory. All its data is gone after"
                   + " the next stop of all instances; to keep it, set {}. This is logged once.",

@@ -1,11 +1,11 @@
 package io.cornerstone.internal.environment;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.text.Log;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * Makes the calls to one listener of the user, one at a time and in order, so that it holds up
@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 public final class ListenerCalls implements Executor {
   private final Executor callbacks;
   private final int waitingMax;
-  private final Logger log;
+  private final Log log;
   private final String listener;
 
   @GuardedBy("this")
@@ -31,7 +31,7 @@ public final class ListenerCalls implements Executor {
   /**
    * @param listener names the listener in the log, such as "an observer"
    */
-  public ListenerCalls(Executor callbacks, int waitingMax, Logger log, String listener) {
+  public ListenerCalls(Executor callbacks, int waitingMax, Log log, String listener) {
     this.callbacks = callbacks;
     this.waitingMax = waitingMax;
     this.log = log;
@@ -86,7 +86,7 @@ public final class ListenerCalls implements Executor {
   }
 
   /** Calls a listener on this thread, and logs whatever it throws. */
-  public static void runLogged(Logger log, String listener, Runnable call) {
+  public static void runLogged(Log log, String listener, Runnable call) {
     try {
       call.run();
     } catch (Throwable e) {

@@ -2,8 +2,8 @@ package io.cornerstone.internal.environment;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.text.Log;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns, at most once a minute, that a pool has refused a spare thread for a worker that waits.
@@ -26,7 +26,7 @@ final class SpareThreadWarning {
     if (!takeTurn(nowNanos)) {
       return false;
     }
-    LoggerFactory.getLogger(SpareThreadWarning.class)
+    Log.of(SpareThreadWarning.class)
         .warn(
             "the pool of {} has refused a spare thread while that worker waits for Cornerstone."
                 + " The stages and tasks of that pool may now starve; blocking tasks need an"

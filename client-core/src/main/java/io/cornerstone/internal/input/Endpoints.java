@@ -2,6 +2,7 @@ package io.cornerstone.internal.input;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.net.InetAddresses;
+import io.cornerstone.internal.text.Printable;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,10 +149,11 @@ public final class Endpoints {
       if (isCut && i > first && part.contains("@")) {
         final String rest = String.join(",", parts.subList(first, parts.size()));
         throw new IllegalArgumentException(
-            "malformed endpoint \""
-                + printable(rest)
-                + "\": each part of a list needs a host and a port; write a comma in a password as %2C"
-                + listHint(rest));
+            Printable.of(
+                "malformed endpoint \""
+                    + printable(rest)
+                    + "\": each part of a list needs a host and a port; write a comma in a password as %2C"
+                    + listHint(rest)));
       }
     }
   }

@@ -1,6 +1,7 @@
 package io.cornerstone.internal.input;
 
 import io.cornerstone.internal.input.PemBlocks.Block;
+import io.cornerstone.internal.text.Log;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,7 +25,6 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads certificates, keys and revocation lists. Messages name the file and never contain a key.
@@ -48,7 +48,7 @@ public final class PemFile {
    */
   public static List<X509Certificate> certificates(Path file)
       throws IOException, GeneralSecurityException {
-    return certificates(file, LoggerFactory.getLogger(PemFile.class)::warn);
+    return certificates(file, Log.of(PemFile.class)::warn);
   }
 
   /** As {@link #certificates(Path)}, with another receiver for the warning. */
@@ -64,7 +64,7 @@ public final class PemFile {
     if (blocks.hasIncompleteBlock() && anyCertificates(blocks.bytes()).isEmpty()) {
       throw new CertificateException(incomplete(file));
     }
-    return certificates(file, blocks, LoggerFactory.getLogger(PemFile.class)::warn);
+    return certificates(file, blocks, Log.of(PemFile.class)::warn);
   }
 
   private static List<X509Certificate> certificates(

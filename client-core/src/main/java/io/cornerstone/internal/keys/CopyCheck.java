@@ -10,6 +10,7 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.Completions;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.Map;
@@ -17,8 +18,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Compares a copy of a range with the cluster's keys at the same revision. While a watcher is
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 public final class CopyCheck implements Registration {
-  private static final Logger LOG = LoggerFactory.getLogger(CopyCheck.class);
+  private static final Log LOG = Log.of(CopyCheck.class);
 
   private final Keyspace keyspace;
   private final KeyRange range;

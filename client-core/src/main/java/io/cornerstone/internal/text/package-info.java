@@ -1,4 +1,4 @@
-/** Wording that the messages of all modules share. */
+/** The logger, the escapes and the wording that the messages of all modules share. */
 @NullMarked
 package io.cornerstone.internal.text;
 

@@ -1,5 +1,6 @@
 package io.cornerstone.protocol.library;
 
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.batch.BatchingHandler;
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
@@ -7,7 +8,6 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
-import org.slf4j.LoggerFactory;
 
 /**
  * Extends the credentials of a channel, which are gRPC's only hook into new connections. If the
@@ -59,7 +59,7 @@ public final class DialingCredentials {
                   deadline, (Http2ConnectionHandler) http2, decorator.apply(http2, first)));
     } catch (LinkageError e) {
       if (!hasWarned.getAndSet(true)) {
-        LoggerFactory.getLogger(DialingCredentials.class)
+        Log.of(DialingCredentials.class)
             .warn(
                 "the internal classes of this gRPC version differ, so writes are not batched,"
                     + " the HTTP/2 handshake has no deadline, and"

@@ -1,5 +1,6 @@
 package io.cornerstone.protocol.library;
 
+import io.cornerstone.internal.text.Log;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
@@ -14,7 +15,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.LoggerFactory;
 
 /**
  * Turns off a log of gRPC for one connection. At level debug, gRPC writes every HTTP/2 frame,
@@ -92,7 +92,7 @@ public final class FrameLog {
 
   private static void warn(String otherRemedy, Throwable cause) {
     if (!hasWarned.getAndSet(true)) {
-      LoggerFactory.getLogger(FrameLog.class)
+      Log.of(FrameLog.class)
           .warn(
               "cannot turn off gRPC's log of frames, which has passwords and values; {}keep the"
                   + " logger io.grpc.netty.shaded above level debug: {}",

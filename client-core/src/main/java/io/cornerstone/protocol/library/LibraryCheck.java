@@ -1,6 +1,7 @@
 package io.cornerstone.protocol.library;
 
 import com.google.protobuf.CodedOutputStream;
+import io.cornerstone.internal.text.Log;
 import io.grpc.LoadBalancerRegistry;
 import io.grpc.NameResolverRegistry;
 import java.net.URL;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds gRPC and protobuf jars that cannot work, before they fail with a linkage error on some
@@ -157,7 +157,7 @@ public final class LibraryCheck {
       LibraryCheck check = new LibraryCheck(Installed::classUrl);
       Optional<String> problem = check.findProblem().or(Installed::initializeProtobuf);
       if (problem.isEmpty()) {
-        check.findWarning().ifPresent(LoggerFactory.getLogger(LibraryCheck.class)::warn);
+        check.findWarning().ifPresent(Log.of(LibraryCheck.class)::warn);
       }
       return problem;
     }

@@ -16,6 +16,8 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.config.internal.ConfigAccess;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
@@ -28,8 +30,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A configuration that is stored in one key and reloaded when it changes.
@@ -58,7 +58,7 @@ import org.slf4j.LoggerFactory;
  * @param <T> the type of the configuration
  */
 public final class LiveConfig<T> implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(LiveConfig.class);
+  private static final Log LOG = Log.of(LiveConfig.class);
 
   static {
     ConfigAccess.register(
@@ -192,7 +192,7 @@ public final class LiveConfig<T> implements AutoCloseable {
     if (cause != null) {
       throw new IllegalStateException(
           "the stored configuration "
-              + key.utf8()
+              + Printable.of(key.utf8())
               + " is invalid, and no valid one is known; store a valid value, or delete the key to use the default",
           cause);
     }

@@ -13,6 +13,7 @@ import io.cornerstone.client.kv.Kv;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.KeyOrder;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.layout.ServiceKeys;
@@ -55,7 +56,7 @@ import org.slf4j.LoggerFactory;
  * depends only on the changed keys and on those without a verdict.
  */
 final class InstanceKeys {
-  private static final Logger LOG = LoggerFactory.getLogger(Service.class);
+  private static final Log LOG = Log.of(Service.class);
 
   /**
    * New instances are hidden during the read of their notes, so it gets a short timeout of its own.

@@ -11,6 +11,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners.Backlog;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -27,8 +28,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The current instances of a {@link Service}, in memory. While the cluster is unreachable, the view
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * @param <T> the type of the description of an instance
  */
 public final class ServiceView<T> implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ServiceView.class);
+  private static final Log LOG = Log.of(ServiceView.class);
 
   private final Codec<T> codec;
   private final CompletableFuture<ServiceView<T>> ready = new ParkingFuture<>();

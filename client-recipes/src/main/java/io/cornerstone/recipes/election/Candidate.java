@@ -8,6 +8,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
@@ -21,8 +22,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes part in an election until it is closed. It campaigns, calls a listener when it is elected
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * queue, so processes can take turns. Thread-safe.
  */
 public final class Candidate implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Candidate.class);
+  private static final Log LOG = Log.of(Candidate.class);
 
   /** Pause after the cluster has refused an attempt or the listener has thrown an exception. */
   private static final Duration FAILURE_PAUSE = Duration.ofSeconds(5);

@@ -2,15 +2,14 @@ package io.cornerstone.recipes.election;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.WritableKey;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The key of a leader. Its value is the proclaimed one. */
 final class LeaderKey extends WritableKey implements Leadership {
-  private static final Logger LOG = LoggerFactory.getLogger(Election.class);
+  private static final Log LOG = Log.of(Election.class);
 
   private LeaderKey(ContenderKey place, long fencingToken) {
     super(place, fencingToken);

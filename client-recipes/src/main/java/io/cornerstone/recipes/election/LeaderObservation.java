@@ -6,6 +6,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -16,12 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A running observation of an election; see {@link Election#observe}. */
 public final class LeaderObservation implements Registration {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaderObservation.class);
+  private static final Log LOG = Log.of(LeaderObservation.class);
 
   private final Bytes prefix;
   private final Consumer<? super Optional<Leader>> listener;

@@ -5,6 +5,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.plumbing.Bursts;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -19,15 +20,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Derives the members of a group and their changes from its keys. A busy listener gets each join,
  * change and departure afterwards, and then the members once.
  */
 final class GroupFollower implements RangeFollower.Listener {
-  private static final Logger LOG = LoggerFactory.getLogger(Group.class);
+  private static final Log LOG = Log.of(Group.class);
 
   /** For a listener that is further behind, the oldest reports are merged into one difference. */
   private static final int REPORTS_MAX = 1_000;

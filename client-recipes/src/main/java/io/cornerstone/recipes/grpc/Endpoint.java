@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.text.Printable;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 
@@ -35,7 +36,7 @@ public record Endpoint(String address, String metadata) {
     requireNonNull(metadata, "metadata");
     if (!ADDRESS.matcher(address).matches() || port(address) > PORT_MAX) {
       throw new IllegalArgumentException(
-          "address must be host:port: " + Endpoints.withoutLogin(address));
+          Printable.of("address must be host:port: " + Endpoints.withoutLogin(address)));
     }
   }
 
@@ -71,7 +72,7 @@ public record Endpoint(String address, String metadata) {
     JsonObject json = JsonParser.parseString(value.utf8()).getAsJsonObject();
     JsonElement operation = json.get("Op");
     if (operation != null && operation.getAsInt() != OPERATION_ADD) {
-      throw new IllegalArgumentException("not an endpoint that was added: " + json);
+      throw new IllegalArgumentException(Printable.of("not an endpoint that was added: " + json));
     }
     JsonElement metadata = json.get("Metadata");
     return new Endpoint(

@@ -4,6 +4,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.Contention;
@@ -198,8 +199,9 @@ public final class Semaphore {
       }
       return Optional.of(
           new IllegalArgumentException(
-              "the request is for %d permits, but setPermits has left the semaphore %s only %d"
-                  .formatted(permitsWanted, name, permits)));
+              Printable.of(
+                  "the request is for %d permits, but setPermits has left the semaphore %s only %d"
+                      .formatted(permitsWanted, name, permits))));
     }
 
     @Override

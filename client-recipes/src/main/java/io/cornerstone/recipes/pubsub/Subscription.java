@@ -14,6 +14,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
@@ -22,8 +23,6 @@ import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.watch.WatchRetry;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes the messages of a topic to one subscriber. A topic is one key, and each put of it is a
@@ -42,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * watcher, so a slow one holds the watcher back.
  */
 final class Subscription<T> implements Registration {
-  private static final Logger LOG = LoggerFactory.getLogger(Topic.class);
+  private static final Log LOG = Log.of(Topic.class);
 
   private final Client client;
   private final Bytes key;

@@ -9,12 +9,11 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends messages to all subscribers. All receive them in the same order.
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * @param <T> the type of the messages
  */
 public final class Topic<T> {
-  private static final Logger LOG = LoggerFactory.getLogger(Topic.class);
+  private static final Log LOG = Log.of(Topic.class);
 
   private final Client client;
   private final Bytes key;

@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.shared.SharedStates;
@@ -16,8 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Measures the queues of one session keeper for the observers of its client. The objects with one
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * left. The number of names is bounded. Thread-safe.
  */
 final class DepthSampler {
-  private static final Logger LOG = LoggerFactory.getLogger(DepthSampler.class);
+  private static final Log LOG = Log.of(DepthSampler.class);
   private static final Duration PERIOD = Duration.ofSeconds(10);
   private static final Duration IDLE = Duration.ofMinutes(10);
   private static final int NAMES_MAX = 100;

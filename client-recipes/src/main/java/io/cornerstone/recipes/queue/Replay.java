@@ -11,6 +11,7 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.KeyOrder;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -19,8 +20,6 @@ import io.cornerstone.recipes.queue.internal.scan.ItemStateChange;
 import io.cornerstone.recipes.queue.internal.scan.ScanStart;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Returns dead letters to the queue, in batches. It leaves those that were written after its first
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * each stage sees what the last one wrote.
  */
 final class Replay {
-  private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
+  private static final Log LOG = Log.of(DeadLetters.class);
 
   private final Client client;
   private final QueueKeys layout;

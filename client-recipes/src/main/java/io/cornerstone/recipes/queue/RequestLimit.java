@@ -1,17 +1,16 @@
 package io.cornerstone.recipes.queue;
 
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The most items that a consumer names in one kind of request. Our requests fit the default limits
  * of a cluster, but an operator can lower those. Belongs to the executor of {@link Takers}.
  */
 final class RequestLimit {
-  private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
+  private static final Log LOG = Log.of(WorkQueue.class);
 
   private final String queue;
   private int itemsMax = Integer.MAX_VALUE;

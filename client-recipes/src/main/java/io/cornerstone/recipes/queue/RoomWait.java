@@ -6,6 +6,7 @@ import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.Acquirer;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
@@ -22,8 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The place of a producer in the line of those that wait for room. When an item leaves the queue,
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <p>Belongs to the executor of the producer: only its steps call these methods.
  */
 final class RoomWait {
-  private static final Logger LOG = LoggerFactory.getLogger(RoomWait.class);
+  private static final Log LOG = Log.of(RoomWait.class);
   private static final Duration TURN_WAIT = Duration.ofMillis(500);
 
   /** etcd before 3.4.36 and 3.5.18 omits the deletions of a revision that it has just compacted. */

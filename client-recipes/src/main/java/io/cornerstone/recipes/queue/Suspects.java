@@ -7,6 +7,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.session.SessionKeeper;
@@ -18,8 +19,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the items apart that have returned because their process died, so that an item which kills
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * for an item without a seat, would stop items of all other queues for ever.
  */
 final class Suspects {
-  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+  private static final Log LOG = Log.of(Worker.class);
 
   private static final Duration SEAT_TIME_MAX = Duration.ofMinutes(5);
 

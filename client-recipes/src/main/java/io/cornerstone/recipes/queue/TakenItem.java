@@ -9,6 +9,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
@@ -122,7 +123,7 @@ final class TakenItem<T> extends AbstractHold
   @Override
   public T payload() {
     if (body == null) {
-      throw new IllegalStateException("the payload of the item was deleted: " + id);
+      throw new IllegalStateException("the payload of the item was deleted: " + Printable.of(id));
     }
     return spec.codec().decode(body);
   }

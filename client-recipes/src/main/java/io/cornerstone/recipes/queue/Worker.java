@@ -7,6 +7,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.context.LogContext;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
@@ -26,8 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes items from a {@link WorkQueue} and runs a handler for each item, until it is closed. It
@@ -49,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * @param <T> the type of the payloads
  */
 public final class Worker<T> implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
+  private static final Log LOG = Log.of(Worker.class);
 
   private final WorkQueue<T> queue;
   private final Client client;

@@ -13,6 +13,7 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
@@ -31,8 +32,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A lease that this process keeps alive. Recipes attach their keys to it, so the cluster deletes
@@ -53,7 +52,7 @@ import org.slf4j.LoggerFactory;
  * or the cluster was restored. Thread-safe.
  */
 public final class Session implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Session.class);
+  private static final Log LOG = Log.of(Session.class);
 
   /** The default TTL, as in etcd's Go client. */
   public static final Duration TTL_DEFAULT = Duration.ofSeconds(60);

@@ -8,6 +8,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
@@ -25,8 +26,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Always keeps a session open: when one is lost, it opens another. For recipes that recover
@@ -41,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * acquire what they need again. Thread-safe.
  */
 public final class SessionKeeper implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
+  private static final Log LOG = Log.of(SessionKeeper.class);
 
   private static final Duration PAUSE_FIRST = Duration.ofMillis(50);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(5);

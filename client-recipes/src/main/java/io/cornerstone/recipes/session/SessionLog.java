@@ -2,13 +2,12 @@ package io.cornerstone.recipes.session;
 
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.internal.text.Log;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs one line for each change of a session that its user has not asked for. */
 final class SessionLog {
-  private static final Logger LOG = LoggerFactory.getLogger(Session.class);
+  private static final Log LOG = Log.of(Session.class);
 
   private final LeaseId lease;
   private volatile boolean isAtRisk;

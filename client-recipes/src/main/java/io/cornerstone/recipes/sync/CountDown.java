@@ -6,11 +6,10 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A latch for any number of processes: waits until a given number of events have been reported.
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * <p>The remaining number is stored as decimal text in the key with this name. Thread-safe.
  */
 public final class CountDown {
-  private static final Logger LOG = LoggerFactory.getLogger(CountDown.class);
+  private static final Log LOG = Log.of(CountDown.class);
 
   private final Client client;
   private final Bytes key;

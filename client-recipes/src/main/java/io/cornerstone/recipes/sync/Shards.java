@@ -7,6 +7,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.text.Printable;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +54,9 @@ final class Shards implements Additions.Layout {
             Comparator.comparingLong(
                 key -> stored.get(key) == null ? 0 : stored.get(key).modRevision()))
         .orElseThrow(
-            () -> new IllegalStateException("all keys " + prefix.utf8() + "* hold other data"));
+            () ->
+                new IllegalStateException(
+                    "all keys " + Printable.of(prefix.utf8()) + "* hold other data"));
   }
 
   /** The number of a shard; empty for a foreign key or value. */

@@ -57,6 +57,29 @@ class LogSimulationTest {
   }
 
   @Test
+  void aLineBreakInANameForgesNoLine() {
+    Simulation.run(
+        1,
+        world -> {
+          Client client = world.cluster(1).newClient();
+          SessionKeeper sessions = SessionKeeper.start(client, Duration.ofSeconds(60));
+          QueueOptions once = QueueOptions.DEFAULT.withDeliveriesMax(1);
+          WorkQueue<String> queue = new WorkQueue<>(sessions, "q\nFORGED", Codec.UTF8, once);
+          try (CapturedLog log = new CapturedLog()) {
+            var unusedWorker =
+                Worker.start(
+                    queue, 1, item -> List.of(Op.put("n", "" + Long.parseLong(item.payload()))));
+            world.await(queue.put("many"));
+            world.advance(Duration.ofSeconds(10));
+
+            assertThat(log.lines("FORGED"))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(line).contains("q\\nFORGED"));
+          }
+        });
+  }
+
+  @Test
   void namesADeadLetterAndTheKeyOfABadConfiguration() {
     Simulation.run(
         1,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.lease.LeaseState;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.recovery.CapturedLog;
@@ -13,14 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** The listener is stuck as long as the test does not run the tasks. */
 class StateListenersTest {
   private final List<Runnable> tasks = new ArrayList<>();
   private final List<Integer> seen = new ArrayList<>();
   private final ChangeListeners<Integer> listeners =
-      new ChangeListeners<>(tasks::add, LoggerFactory.getLogger(getClass()), "a number");
+      new ChangeListeners<>(tasks::add, Log.of(getClass()), "a number");
   private final Registration listening = listeners.add(seen::add);
 
   @Test

@@ -1,18 +1,19 @@
 package io.cornerstone.server.env;
 
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
-import org.slf4j.spi.LocationAwareLogger;
 
 /**
- * The logger of the server's classes. It accepts SLF4J patterns and writes to SLF4J. It also copies
- * lines of level info or higher to the current thread's {@link Sink}, if any. Each thread belongs
- * to one member, so the test kit gets the lines of each member, whatever the provider and its
- * level. Thread-safe.
+ * The logger of the server's classes. It accepts SLF4J patterns and writes to {@link Log}. It also
+ * copies lines of level info or higher to the current thread's {@link Sink}, if any. Each thread
+ * belongs to one member, so the test kit gets the lines of each member, whatever the provider and
+ * its level. Thread-safe.
  */
 public final class ServerLog {
   private static final ThreadLocal<@Nullable Sink> SINK = new ThreadLocal<>();
@@ -22,7 +23,7 @@ public final class ServerLog {
   /** The program sets it: in a JVM that is only a server, the details stay at level info. */
   private static final String KEEPS_DETAILS = "cornerstone.internal.logDetails";
 
-  private final Logger logger;
+  private final Log log;
 
   /** Receives lines on the thread that logs them. Must not block or throw. */
   @FunctionalInterface
@@ -31,7 +32,7 @@ public final class ServerLog {
   }
 
   ServerLog(Logger logger) {
-    this.logger = logger;
+    this.log = new Log(logger, ServerLog.class);
   }
 
   public static ServerLog of(Class<?> owner) {
@@ -57,37 +58,31 @@ public final class ServerLog {
   }
 
   public boolean isDebugEnabled() {
-    return logger.isDebugEnabled();
+    return log.isDebugEnabled();
   }
 
   public void debug(String pattern, @Nullable Object... arguments) {
-    if (logger.isDebugEnabled()) {
-      write(Level.DEBUG, pattern, arguments);
-    }
+    log.debug(pattern, arguments);
   }
 
   public void info(String pattern, @Nullable Object... arguments) {
     copy(Level.INFO, pattern, arguments);
     if (IS_MANAGED.get() && !Boolean.getBoolean(KEEPS_DETAILS)) {
       debug(pattern, arguments);
-    } else if (logger.isInfoEnabled()) {
-      write(Level.INFO, pattern, arguments);
+    } else {
+      log.info(pattern, arguments);
     }
   }
 
   /** Logs at level info also for a member that an instance manages. */
   public void notice(String pattern, @Nullable Object... arguments) {
     copy(Level.INFO, pattern, arguments);
-    if (logger.isInfoEnabled()) {
-      write(Level.INFO, pattern, arguments);
-    }
+    log.info(pattern, arguments);
   }
 
   public void warn(String pattern, @Nullable Object... arguments) {
     copy(Level.WARN, pattern, arguments);
-    if (logger.isWarnEnabled()) {
-      write(Level.WARN, pattern, arguments);
-    }
+    log.warn(pattern, arguments);
   }
 
   /** Warns of a state that needs an operator, unless an instance mends it by itself. */
@@ -101,37 +96,14 @@ public final class ServerLog {
 
   public void error(String pattern, @Nullable Object... arguments) {
     copy(Level.ERROR, pattern, arguments);
-    if (logger.isErrorEnabled()) {
-      write(Level.ERROR, pattern, arguments);
-    }
+    log.error(pattern, arguments);
   }
 
   private static void copy(Level level, String pattern, @Nullable Object[] arguments) {
     final Sink sink = SINK.get();
     if (sink != null) {
       final FormattingTuple line = MessageFormatter.arrayFormat(pattern, arguments);
-      sink.accept(level.name(), line.getMessage(), line.getThrowable());
-    }
-  }
-
-  private void write(Level level, String pattern, @Nullable Object[] arguments) {
-    if (logger instanceof LocationAwareLogger located) {
-      // The provider then reports our caller as the source. Some ignore arguments in this call.
-      final FormattingTuple line = MessageFormatter.arrayFormat(pattern, arguments);
-      located.log(
-          null,
-          ServerLog.class.getName(),
-          level.toInt(),
-          line.getMessage(),
-          null,
-          line.getThrowable());
-      return;
-    }
-    switch (level) {
-      case ERROR -> logger.error(pattern, arguments);
-      case WARN -> logger.warn(pattern, arguments);
-      case INFO -> logger.info(pattern, arguments);
-      case DEBUG, TRACE -> logger.debug(pattern, arguments);
+      sink.accept(level.name(), Printable.of(line.getMessage()), line.getThrowable());
     }
   }
 }

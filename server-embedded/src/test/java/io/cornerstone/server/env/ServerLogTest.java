@@ -47,4 +47,14 @@ class ServerLogTest {
         .containsSubsequence(
             ServerLog.class.getName(), LocationAwareLogger.WARN_INT, "name=m1", failure);
   }
+
+  @Test
+  void theSinkGetsEscapedLines() {
+    List<String> lines = new ArrayList<>();
+    ServerLog.copyTo((level, message, cause) -> lines.add(message));
+    new ServerLog(NOPLogger.NOP_LOGGER).warn("name={}", "a\nb");
+    ServerLog.copyTo(null);
+
+    assertThat(lines).containsExactly("name=a\\nb");
+  }
 }

@@ -2,13 +2,12 @@ package io.cornerstone.spring.cloud;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.internal.environment.TimeLimits;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.spring.internal.Phases;
 import io.cornerstone.spring.internal.ReadyStart;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEvent;
@@ -32,7 +31,7 @@ final class AutoRegistration
         SmartLifecycle,
         Ordered,
         ApplicationListener<AvailabilityChangeEvent<?>> {
-  private static final Logger LOG = LoggerFactory.getLogger(AutoRegistration.class);
+  private static final Log LOG = Log.of(AutoRegistration.class);
 
   private final ConfigurableApplicationContext context;
   private final ClusterServiceRegistry registry;

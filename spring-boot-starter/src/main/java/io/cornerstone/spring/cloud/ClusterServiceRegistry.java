@@ -1,6 +1,8 @@
 package io.cornerstone.spring.cloud;
 
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceRegistration;
@@ -14,8 +16,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
@@ -26,7 +26,7 @@ import org.springframework.util.Assert;
  * an instance with another one has no key, and callers in all languages leave it.
  */
 final class ClusterServiceRegistry implements ServiceRegistry<Registration> {
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterServiceRegistry.class);
+  private static final Log LOG = Log.of(ClusterServiceRegistry.class);
 
   private static final String UP = "UP";
   private static final List<String> STATUSES =
@@ -106,7 +106,8 @@ final class ClusterServiceRegistry implements ServiceRegistry<Registration> {
     Id id = Id.of(registration);
     Entry known = entries.get(id);
     if (known == null) {
-      throw new IllegalStateException("the instance is not registered: " + id.instance());
+      throw new IllegalStateException(
+          "the instance is not registered: " + Printable.of(id.instance()));
     }
     if (status.equals(UP)) {
       return publish(coordinators.get(), registration);

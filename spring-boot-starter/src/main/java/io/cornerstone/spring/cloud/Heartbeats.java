@@ -1,6 +1,7 @@
 package io.cornerstone.spring.cloud;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.spring.internal.Phases;
 import io.cornerstone.spring.internal.Threads;
 import java.util.ArrayList;
@@ -10,8 +11,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -21,7 +20,7 @@ import org.springframework.util.ClassUtils;
  * Publishes a {@link HeartbeatEvent} when the services change. A gateway then rebuilds its routes.
  */
 final class Heartbeats implements SmartLifecycle {
-  private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
+  private static final Log LOG = Log.of(Heartbeats.class);
   private static final String GATEWAY_LISTENER =
       "org.springframework.cloud.gateway.route.RouteRefreshListener";
 

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.grpc.Endpoint;
 import java.net.URI;
 import java.util.Collections;
@@ -73,7 +74,7 @@ final class InstanceCodec implements Codec<ServiceInstance> {
             Boolean.parseBoolean(metadata.get(SECURE)),
             Collections.unmodifiableMap(metadata));
     if (address.contains("/") || uri(instance).getAuthority() == null) {
-      throw new IllegalArgumentException("the address is not host:port: " + address);
+      throw new IllegalArgumentException(Printable.of("the address is not host:port: " + address));
     }
     return instance;
   }

@@ -8,6 +8,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.discovery.Service;
 import io.cornerstone.recipes.discovery.ServiceView;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
@@ -22,15 +23,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 
 /** Follows the services that the application has asked for. Both discovery clients read it. */
 final class ServiceViews implements AutoCloseable {
   static final String DESCRIPTION = "Cornerstone discovery client";
 
-  private static final Logger LOG = LoggerFactory.getLogger(ServiceViews.class);
+  private static final Log LOG = Log.of(ServiceViews.class);
 
   /** A gateway takes names from requests. Above this, the least recently used view is closed. */
   static final int VIEWS_MAX = 1_000;

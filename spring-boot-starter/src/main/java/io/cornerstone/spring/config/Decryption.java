@@ -1,5 +1,6 @@
 package io.cornerstone.spring.config;
 
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.spring.internal.SetupException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -7,8 +8,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.bootstrap.encrypt.KeyProperties;
@@ -27,7 +26,7 @@ final class Decryption {
   /** Without Spring Cloud, the values of files stay encrypted too. */
   static final Decryption NONE = new Decryption(null, true);
 
-  private static final Logger LOG = LoggerFactory.getLogger(Decryption.class);
+  private static final Log LOG = Log.of(Decryption.class);
   private static final String PREFIX = "{cipher}";
 
   private final @Nullable Supplier<UnaryOperator<String>> decryptor;

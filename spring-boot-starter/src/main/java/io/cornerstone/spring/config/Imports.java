@@ -8,6 +8,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.spring.internal.Calls;
 import io.cornerstone.spring.internal.NoServerHint;
@@ -21,8 +22,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MutablePropertySources;
@@ -32,7 +31,7 @@ import org.springframework.core.env.PropertySource;
 final class Imports {
   static final String BEAN_NAME = "cornerstoneConfigImports";
 
-  private static final Logger LOG = LoggerFactory.getLogger(Imports.class);
+  private static final Log LOG = Log.of(Imports.class);
 
   /** etcd's default limit of a transaction. */
   private static final int OPERATIONS_MAX = 128;

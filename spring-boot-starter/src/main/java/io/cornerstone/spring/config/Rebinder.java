@@ -2,6 +2,7 @@ package io.cornerstone.spring.config;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.spring.internal.SetupException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,8 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.PlaceholdersResolver;
@@ -36,7 +35,7 @@ import org.springframework.core.env.PropertySources;
  * that one transaction wrote are accepted or refused together. One thread at a time calls it.
  */
 final class Rebinder {
-  private static final Logger LOG = LoggerFactory.getLogger(Rebinder.class);
+  private static final Log LOG = Log.of(Rebinder.class);
 
   private final ConfigurableApplicationContext context;
   private final Imports imports;

@@ -14,6 +14,7 @@ import io.cornerstone.client.cache.CacheState;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.CleanThreads;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.spring.internal.Calls;
 import io.cornerstone.spring.internal.Phases;
 import java.time.Duration;
@@ -23,8 +24,6 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -32,7 +31,7 @@ import org.springframework.context.SmartLifecycle;
  * reads all keys at one revision and rebinds, since beans may block.
  */
 final class Refresher implements SmartLifecycle {
-  private static final Logger LOG = LoggerFactory.getLogger(Refresher.class);
+  private static final Log LOG = Log.of(Refresher.class);
 
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
   private static final Duration STOP_WAIT = Duration.ofSeconds(1);

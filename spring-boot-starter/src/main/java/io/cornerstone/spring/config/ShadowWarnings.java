@@ -1,5 +1,6 @@
 package io.cornerstone.spring.config;
 
+import io.cornerstone.internal.text.Log;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -11,8 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -28,7 +27,7 @@ import org.springframework.core.env.PropertySources;
  * values, which may be secret. One thread at a time calls it.
  */
 final class ShadowWarnings {
-  private static final Logger LOG = LoggerFactory.getLogger(ShadowWarnings.class);
+  private static final Log LOG = Log.of(ShadowWarnings.class);
 
   private Set<Shadowed> reported = Set.of();
 

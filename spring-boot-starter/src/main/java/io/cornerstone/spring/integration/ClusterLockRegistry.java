@@ -1,5 +1,6 @@
 package io.cornerstone.spring.integration;
 
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.CoordinatedLock;
 import io.cornerstone.recipes.Coordinator;
 import java.lang.ref.WeakReference;
@@ -79,7 +80,8 @@ final class ClusterLockRegistry implements ExpirableLockRegistry, RenewableLockR
       return key.toString();
     }
     throw new IllegalArgumentException(
-        "the key of a lock must be a string, a number, a UUID or an enum constant: " + key);
+        Printable.of(
+            "the key of a lock must be a string, a number, a UUID or an enum constant: " + key));
   }
 
   @Override

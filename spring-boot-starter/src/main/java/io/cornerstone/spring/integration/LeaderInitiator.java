@@ -1,5 +1,6 @@
 package io.cornerstone.spring.integration;
 
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LeaderTask;
@@ -9,8 +10,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.integration.leader.Candidate;
@@ -23,7 +22,7 @@ import org.springframework.integration.leader.event.LeaderEventPublisher;
  * the session expires first.
  */
 final class LeaderInitiator implements SmartLifecycle {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaderInitiator.class);
+  private static final Log LOG = Log.of(LeaderInitiator.class);
 
   private static final long RECHECK_MILLIS = 250;
 

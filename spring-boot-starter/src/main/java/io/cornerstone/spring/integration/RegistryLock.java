@@ -1,6 +1,7 @@
 package io.cornerstone.spring.integration;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.CoordinatedLock;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
@@ -144,7 +145,8 @@ final class RegistryLock implements Lock {
   private Owner requireOwner() {
     Owner owner = callingOwner();
     if (owner == null) {
-      throw new IllegalMonitorStateException("the calling thread does not hold " + this);
+      throw new IllegalMonitorStateException(
+          Printable.of("the calling thread does not hold " + this));
     }
     return owner;
   }
@@ -166,7 +168,7 @@ final class RegistryLock implements Lock {
    */
   private void refuseIfLost() {
     if (callingOwner() != null && guaranteedHold().isEmpty()) {
-      throw new ConcurrentModificationException(this + " was lost while it was held");
+      throw new ConcurrentModificationException(Printable.of(this + " was lost while it was held"));
     }
   }
 

@@ -2,8 +2,7 @@ package io.cornerstone.spring.internal;
 
 import static java.util.Objects.requireNonNull;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.cornerstone.internal.text.Log;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.ConfigurationCondition;
@@ -15,7 +14,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  * the beans of all other libraries, and no other library backs off for theirs.
  */
 public final class AdapterConditions {
-  private static final Logger LOG = LoggerFactory.getLogger(AdapterConditions.class);
+  private static final Log LOG = Log.of(AdapterConditions.class);
 
   private AdapterConditions() {}
 

@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal;
 
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.MissingSettingException;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.MaintenanceConfig;
@@ -13,12 +14,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Starts the member that the properties describe. Needs the server's jar. */
 final class EmbeddedStart {
-  private static final Logger LOG = LoggerFactory.getLogger(EmbeddedStart.class);
+  private static final Log LOG = Log.of(EmbeddedStart.class);
 
   private EmbeddedStart() {}
 

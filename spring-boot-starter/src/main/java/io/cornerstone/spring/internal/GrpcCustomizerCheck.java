@@ -1,6 +1,6 @@
 package io.cornerstone.spring.internal;
 
-import org.slf4j.LoggerFactory;
+import io.cornerstone.internal.text.Log;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationListener;
@@ -34,7 +34,7 @@ final class GrpcCustomizerCheck implements ApplicationListener<ApplicationStarte
         Class<?> builder =
             beans.getMergedBeanDefinition(name).getResolvableType().as(type).getGeneric().toClass();
         if (builder.getPackageName().equals("io.grpc.netty")) {
-          LoggerFactory.getLogger(GrpcCustomizerCheck.class)
+          Log.of(GrpcCustomizerCheck.class)
               .warn(
                   "Spring gRPC ignores the customizer {}, because it prefers the shaded Netty that Cornerstone brings; declare it for io.grpc.netty.shaded.{}",
                   name,

@@ -6,12 +6,11 @@ import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.CallOutcome;
 import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.StatusCode;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 
 /**
@@ -19,7 +18,7 @@ import org.springframework.core.env.Environment;
  * server has an outage instead, in which a private member would be the wrong remedy.
  */
 public final class NoServerHint implements Instrumentation {
-  private static final Logger LOG = LoggerFactory.getLogger(NoServerHint.class);
+  private static final Log LOG = Log.of(NoServerHint.class);
   private static final String TEXT =
       "To develop with one instance and no server, add the dependency cornerstone-server-embedded and set cornerstone.embedded.enabled=true and cornerstone.embedded.voters=1 in a profile.";
 

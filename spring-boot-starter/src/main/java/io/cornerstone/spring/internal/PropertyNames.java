@@ -1,5 +1,6 @@
 package io.cornerstone.spring.internal;
 
+import io.cornerstone.internal.text.Log;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -11,8 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.BoundConfigurationProperties;
 import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -31,7 +30,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** Finds misspelled names: with {@code cornerstone.endpoint}, a client would use the default. */
 public final class PropertyNames {
-  private static final Logger LOG = LoggerFactory.getLogger(PropertyNames.class);
+  private static final Log LOG = Log.of(PropertyNames.class);
 
   private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("cornerstone");
 

@@ -2,11 +2,10 @@ package io.cornerstone.spring.internal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -21,7 +20,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * starts again after a stop, is ready at once.
  */
 public final class ReadyStart {
-  private static final Logger LOG = LoggerFactory.getLogger(ReadyStart.class);
+  private static final Log LOG = Log.of(ReadyStart.class);
 
   /** The bean that {@code SpringApplication} gives to each of its contexts. */
   private static final String BOOT_MARK = "springApplicationArguments";

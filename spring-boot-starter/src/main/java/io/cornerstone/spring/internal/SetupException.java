@@ -1,5 +1,6 @@
 package io.cornerstone.spring.internal;
 
+import io.cornerstone.internal.text.Printable;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +15,8 @@ public final class SetupException extends IllegalStateException {
   }
 
   public SetupException(String description, String action, @Nullable Throwable cause) {
-    super(description, cause);
-    this.action = action;
+    super(Printable.of(description), cause);
+    this.action = Printable.of(action);
   }
 
   /** For a property whose value was refused. The value is left out, since it may be secret. */

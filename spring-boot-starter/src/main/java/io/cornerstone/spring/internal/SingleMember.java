@@ -2,18 +2,17 @@ package io.cornerstone.spring.internal;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A cluster of one member, for development. Its tokens keep growing if its data is lost. */
 record SingleMember(EmbeddedServer server, CompletableFuture<Void> stopped)
     implements EmbeddedMember {
-  private static final Logger LOG = LoggerFactory.getLogger(SingleMember.class);
+  private static final Log LOG = Log.of(SingleMember.class);
 
   static SingleMember start(ServerConfig config) {
     EmbeddedServer server =

@@ -14,6 +14,8 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.spring.internal.Calls;
 import java.time.Duration;
 import java.util.List;
@@ -31,8 +33,6 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.LockException;
 import net.javacrumbs.shedlock.support.Utils;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps ShedLock's locks in the cluster. The starter provides one; create it yourself to wrap it,
@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * that of a dead process lasts for {@code lockAtMostFor}.
  */
 public final class CornerstoneLockProvider implements ExtensibleLockProvider {
-  private static final Logger LOG = LoggerFactory.getLogger(CornerstoneLockProvider.class);
+  private static final Log LOG = Log.of(CornerstoneLockProvider.class);
 
   private static final Pattern VALUE = Pattern.compile("(\\d{1,13})ms .*");
 
@@ -88,7 +88,8 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
       }
       return acquire(key, Compare.missing(key), configuration, expiries::revokeEventually);
     } catch (EtcdException e) {
-      throw new LockException("cannot acquire the lock " + configuration.getName(), e);
+      throw new LockException(
+          "cannot acquire the lock " + Printable.of(configuration.getName()), e);
     }
   }
 
@@ -203,7 +204,7 @@ public final class CornerstoneLockProvider implements ExtensibleLockProvider {
         end();
         return extended;
       } catch (EtcdException e) {
-        throw new LockException("cannot extend the lock " + next.getName(), e);
+        throw new LockException("cannot extend the lock " + Printable.of(next.getName()), e);
       }
     }
 

@@ -4,6 +4,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.Kv;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.CoordinatedJob;
@@ -29,12 +30,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Five instances of an imaginary shop, which use each kind of recipe that the console shows. */
 final class DemoShop implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(DemoShop.class);
+  private static final Log LOG = Log.of(DemoShop.class);
   private static final Duration WAIT = Duration.ofMinutes(5);
   private static final QueueOptions ONE_DELIVERY = QueueOptions.DEFAULT.withDeliveriesMax(1);
   private static final int FAILURES_MAX = 8;

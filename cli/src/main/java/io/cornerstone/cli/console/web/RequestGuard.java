@@ -1,7 +1,7 @@
 package io.cornerstone.cli.console.web;
 
 import com.sun.net.httpserver.Headers;
-import io.cornerstone.cli.ctl.text.Printable;
+import io.cornerstone.internal.text.Printable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

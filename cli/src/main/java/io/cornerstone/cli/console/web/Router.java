@@ -8,14 +8,13 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.cornerstone.cli.console.model.Failures;
 import io.cornerstone.cli.console.model.Viewer;
+import io.cornerstone.internal.text.Log;
 import java.io.IOException;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Takes a request through the guard and the login to a static file or a call. */
 final class Router implements HttpHandler {
-  private static final Logger LOG = LoggerFactory.getLogger(Router.class);
+  private static final Log LOG = Log.of(Router.class);
   private static final String API = "/api/";
   private static final int LOGIN_BYTES_MAX = 16 << 10;
 

@@ -116,7 +116,7 @@ final class EndpointHealthCommand extends EndpointsCommand {
         if (health.isHealthy()) {
           context().printLine(health.line());
         } else { // "grep healthy" must not find this line.
-          context().console().err().println(health.line());
+          context().console().remark(health.line());
         }
       }
     } else {

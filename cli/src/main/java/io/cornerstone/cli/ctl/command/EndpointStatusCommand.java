@@ -48,7 +48,7 @@ final class EndpointStatusCommand extends EndpointsCommand {
     }
     context().show(new EndpointViews.Statuses(found));
     QuotaWarning.read(client(), Bytes.of("health"), statuses)
-        .ifPresent(warning -> context().console().err().println("Warning: " + warning));
+        .ifPresent(warning -> context().console().remark("Warning: " + warning));
     if (failed) {
       throw Failure.silent(Failure.ERROR);
     }

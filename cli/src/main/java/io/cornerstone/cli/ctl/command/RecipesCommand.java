@@ -6,7 +6,6 @@ import io.cornerstone.cli.ctl.print.Form;
 import io.cornerstone.cli.ctl.recipes.RecipeText;
 import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
-import io.cornerstone.cli.ctl.text.Printable;
 import io.cornerstone.cli.inspect.Inspector;
 import io.cornerstone.cli.inspect.Page;
 import io.cornerstone.cli.inspect.RecipeJson;
@@ -14,6 +13,7 @@ import io.cornerstone.cli.inspect.TimerList;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.CornerstoneException;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.coordinator.internal.quota.QuotaWarning;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import java.nio.charset.StandardCharsets;
@@ -76,11 +76,9 @@ abstract class RecipesCommand extends CtlCommand {
       Bytes readable = Bytes.of((words().isEmpty() ? "" : words().get(0)) + "/");
       QuotaWarning.read(client(), readable).ifPresent(warning -> remark("Warning: " + warning));
     } catch (CornerstoneException | IllegalStateException e) {
-      throw new Failure(Failure.ERROR, Printable.of(context().reason(e)));
+      throw new Failure(Failure.ERROR, context().reason(e));
     } catch (IllegalArgumentException e) {
-      throw Failure.arguments(Printable.of(String.valueOf(e.getMessage())));
-    } catch (Failure e) {
-      throw new Failure(e.exitCode(), Printable.of(e.text()));
+      throw Failure.arguments(String.valueOf(e.getMessage()));
     }
   }
 
@@ -128,7 +126,7 @@ abstract class RecipesCommand extends CtlCommand {
   /** Tells a person something on standard error. */
   final void remark(String line) {
     if (context().options().form() != Form.JSON) {
-      context().console().err().println(Printable.of(line));
+      context().console().remark(line);
     }
   }
 }

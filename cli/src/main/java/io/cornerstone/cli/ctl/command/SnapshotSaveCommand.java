@@ -76,7 +76,7 @@ final class SnapshotSaveCommand extends CtlCommand {
         requests.put(endpoint, client.maintenance().status(address(endpoint)));
       }
       SnapshotSource source = SnapshotSource.choose(answers(requests));
-      context().console().err().println("Taking the snapshot from " + source.description());
+      context().console().remark("Taking the snapshot from " + source.description());
       save(requireNonNull(clients.get(source.endpoint())), source.endpoint(), file);
     } finally {
       clients.values().forEach(Client::close);
@@ -112,7 +112,7 @@ final class SnapshotSaveCommand extends CtlCommand {
   }
 
   private void reportSkipped(String endpoint, String reason) {
-    context().console().err().println("Skipping endpoint %s (%s)".formatted(endpoint, reason));
+    context().console().remark("Skipping endpoint %s (%s)".formatted(endpoint, reason));
   }
 
   private String address(String endpoint) {

@@ -71,7 +71,7 @@ final class WatchCommand extends CtlCommand {
       }
       List<String> words = words(line);
       if (words.isEmpty() || !words.get(0).equals("watch")) {
-        console.err().println("Invalid command " + line + " (only support watch)");
+        console.remark("Invalid command " + line + " (only support watch)");
       } else {
         start(line, words.subList(1, words.size()));
       }

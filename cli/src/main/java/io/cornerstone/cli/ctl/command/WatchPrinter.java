@@ -67,7 +67,7 @@ final class WatchPrinter implements WatchListener {
 
   private void fail(String reason) {
     String words = command.stream().map(GoQuote::of).collect(Collectors.joining(" ", "[", "]"));
-    context.console().err().println("command " + words + " error (" + reason + ")");
+    context.console().remark("command " + words + " error (" + reason + ")");
     commandFailed.complete(1);
   }
 
@@ -88,6 +88,6 @@ final class WatchPrinter implements WatchListener {
   }
 
   private void tell(String reason) {
-    context.console().err().println("watch was canceled (" + reason + ")");
+    context.console().remark("watch was canceled (" + reason + ")");
   }
 }

@@ -1,6 +1,6 @@
 package io.cornerstone.cli.ctl.recipes;
 
-import io.cornerstone.cli.ctl.text.Printable;
+import io.cornerstone.cli.ctl.text.HexText;
 import io.cornerstone.cli.inspect.DeadItem;
 import io.cornerstone.cli.inspect.Participant;
 import io.cornerstone.cli.inspect.Phrases;
@@ -9,6 +9,7 @@ import io.cornerstone.cli.inspect.Recipe;
 import io.cornerstone.cli.inspect.SessionView;
 import io.cornerstone.cli.inspect.WorkProblem;
 import io.cornerstone.client.Bytes;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.internal.layout.Identity;
 import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
@@ -143,8 +144,10 @@ public final class RecipeText {
     return names.isEmpty() ? place : names + " (" + place + ")";
   }
 
+  /** Bytes that are not UTF-8 are all shown as {@code \xNN}. */
   static String value(Bytes bytes) {
-    String text = Printable.of(bytes);
+    String utf8 = bytes.utf8();
+    String text = Bytes.of(utf8).equals(bytes) ? Printable.of(utf8) : HexText.of(bytes);
     return text.codePointCount(0, text.length()) <= VALUE_CHARS_MAX
         ? text
         : text.substring(0, text.offsetByCodePoints(0, VALUE_CHARS_MAX - 3)) + "...";

@@ -1,7 +1,7 @@
 package io.cornerstone.cli.ctl.recipes;
 
 import io.cornerstone.cli.ctl.print.Table;
-import io.cornerstone.cli.ctl.text.Printable;
+import io.cornerstone.internal.text.Printable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

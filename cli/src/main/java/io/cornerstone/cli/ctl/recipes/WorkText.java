@@ -1,9 +1,9 @@
 package io.cornerstone.cli.ctl.recipes;
 
-import io.cornerstone.cli.ctl.text.Printable;
 import io.cornerstone.cli.inspect.JobCondition;
 import io.cornerstone.cli.inspect.Phrases;
 import io.cornerstone.cli.inspect.Recipe;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.coordinator.internal.schedule.HistoryLine;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobState;

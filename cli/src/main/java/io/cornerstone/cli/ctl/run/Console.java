@@ -1,6 +1,7 @@
 package io.cornerstone.cli.ctl.run;
 
 import io.cornerstone.internal.input.TextFile;
+import io.cornerstone.internal.text.Printable;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -130,6 +131,11 @@ public final class Console {
 
   public Map<String, String> environment() {
     return environment;
+  }
+
+  /** Prints one line on the error stream, with its control characters escaped. */
+  public void remark(String line) {
+    err.println(Printable.of(line));
   }
 
   /** Returns whether progress may be drawn on the error stream. */

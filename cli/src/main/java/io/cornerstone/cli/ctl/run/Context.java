@@ -126,7 +126,7 @@ public final class Context implements AutoCloseable {
   /** With {@code --debug}, prints a failure, also one that the command does not report. */
   public void debug(Throwable thrown) {
     if (options.isDebug()) {
-      console.err().println(UrlLogins.hide("debug: " + Completions.unwrap(thrown)));
+      console.remark(UrlLogins.hide("debug: " + Completions.unwrap(thrown)));
     }
   }
 

@@ -229,7 +229,7 @@ public final class GlobalOptions {
     hasReadVariables = true;
     EtcdctlVariables etcdctl =
         new EtcdctlVariables(
-            console.environment(), warning -> console.err().println("Warning: " + warning));
+            console.environment(), warning -> console.remark("Warning: " + warning));
     variableDemandsTls = etcdctl.asksToSkipVerification(endpoints());
     etcdctl.warnIfSet(
         "ETCDCTL_DISCOVERY_SRV", "this command uses --endpoints, by default 127.0.0.1:2379");

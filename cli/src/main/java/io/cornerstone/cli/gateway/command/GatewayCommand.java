@@ -20,6 +20,7 @@ import io.cornerstone.cli.settings.LogSetup;
 import io.cornerstone.cli.systemd.Systemd;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.text.Log;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -30,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.LoggerFactory;
 
 /** The command {@code gateway start}, with etcd's flags. It reads no environment variables. */
 public final class GatewayCommand {
@@ -126,7 +126,7 @@ public final class GatewayCommand {
             : records.verified(caFile, values.get(DIAL_TIMEOUT));
     if (found.isEmpty()) {
       // Not a constant: this class is initialized before the log is set up.
-      LoggerFactory.getLogger(GatewayCommand.class)
+      Log.of(GatewayCommand.class)
           .warn("no usable SRV record, using --endpoints: domain={}", Endpoints.printable(domain));
     }
     return found;

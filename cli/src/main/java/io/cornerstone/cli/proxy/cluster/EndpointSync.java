@@ -4,6 +4,7 @@ import io.cornerstone.cli.proxy.upstream.Upstreams;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.PlainEndpoints;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.MemberListRequest;
 import io.cornerstone.protocol.MemberListResponse;
@@ -14,15 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Periodically adds the client URLs of the voting members to the configured endpoints. Those stay
  * in use, since members may announce addresses that the proxy cannot reach, or that of the proxy.
  */
 public final class EndpointSync {
-  private static final Logger log = LoggerFactory.getLogger(EndpointSync.class);
+  private static final Log log = Log.of(EndpointSync.class);
 
   private final Upstreams members;
   private final OwnCalls calls;

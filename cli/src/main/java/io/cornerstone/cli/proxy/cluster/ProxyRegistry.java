@@ -7,6 +7,7 @@ import com.google.gson.JsonPrimitive;
 import com.google.protobuf.ByteString;
 import io.cornerstone.cli.proxy.upstream.Span;
 import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.KVGrpc;
 import io.cornerstone.protocol.KeyValue;
 import io.cornerstone.protocol.LeaseGrantRequest;
@@ -23,15 +24,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Registers this proxy under a prefix, in the format of etcd's service naming, and lists the
  * proxies there. The key is attached to a lease, and is written again if the lease is lost.
  */
 public final class ProxyRegistry {
-  private static final Logger log = LoggerFactory.getLogger(ProxyRegistry.class);
+  private static final Log log = Log.of(ProxyRegistry.class);
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
   private static final long LEAVE_SECONDS = 2;
 

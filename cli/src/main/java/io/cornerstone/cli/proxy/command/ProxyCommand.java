@@ -12,13 +12,13 @@ import io.cornerstone.cli.log.ProcessLog;
 import io.cornerstone.cli.proxy.GrpcProxy;
 import io.cornerstone.cli.settings.LogSetup;
 import io.cornerstone.cli.systemd.Systemd;
+import io.cornerstone.internal.text.Log;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
-import org.slf4j.LoggerFactory;
 
 /** The command {@code grpc-proxy start}, with etcd's flags. They have no variables. */
 public final class ProxyCommand {
@@ -50,7 +50,7 @@ public final class ProxyCommand {
       }
       LogSetup.apply(
           LogSettings.DEFAULT.withLevel(values.get(ProxyFlags.DEBUG) ? "debug" : "info"), out, err);
-      values.warnings().forEach(LoggerFactory.getLogger(ProxyCommand.class)::warn);
+      values.warnings().forEach(Log.of(ProxyCommand.class)::warn);
       return serve(GrpcProxy.start(ProxyFlags.toConfig(values)));
     } catch (BadUsageException e) {
       err.println("cornerstone-server: " + e.getMessage());

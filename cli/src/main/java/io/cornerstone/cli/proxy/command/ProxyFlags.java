@@ -18,6 +18,7 @@ import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.FileNames;
 import io.cornerstone.internal.input.PlainEndpoints;
 import io.cornerstone.internal.input.TextFile;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.TlsConfig;
 import java.io.IOException;
@@ -27,7 +28,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /** The flags of {@code grpc-proxy start}, and their conversion. */
 public final class ProxyFlags {
@@ -219,7 +219,7 @@ public final class ProxyFlags {
             .toList();
       }
       // Not a constant: this class is initialized before the log is set up.
-      LoggerFactory.getLogger(ProxyFlags.class)
+      Log.of(ProxyFlags.class)
           .warn("no usable SRV record, using --endpoints: domain={}", Endpoints.printable(domain));
     }
     return Endpoints.split(values.get(ENDPOINTS)).stream().distinct().toList();

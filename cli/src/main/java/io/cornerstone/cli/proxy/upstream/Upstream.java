@@ -2,6 +2,7 @@ package io.cornerstone.cli.proxy.upstream;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.client.internal.transport.SentMark;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.HealthGrpc;
 import io.grpc.CallOptions;
@@ -19,12 +20,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The connection to one member, and the health of that member. Thread-safe. */
 public final class Upstream {
-  private static final Logger log = LoggerFactory.getLogger(Upstream.class);
+  private static final Log log = Log.of(Upstream.class);
   private static final MethodDescriptor<byte[], byte[]> CHECK =
       Wire.raw(HealthGrpc.getCheckMethod());
   private static final long PROBE_SECONDS = 2;

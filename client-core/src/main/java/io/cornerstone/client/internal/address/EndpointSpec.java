@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.address;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.text.Printable;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Optional;
@@ -170,11 +171,12 @@ public sealed interface EndpointSpec {
 
   private static IllegalArgumentException malformed(String endpoint, String why) {
     return new IllegalArgumentException(
-        "malformed endpoint \""
-            + Endpoints.printable(endpoint)
-            + "\": "
-            + why
-            + Endpoints.separatorHint(endpoint)
-            + Endpoints.listHint(endpoint));
+        Printable.of(
+            "malformed endpoint \""
+                + Endpoints.printable(endpoint)
+                + "\": "
+                + why
+                + Endpoints.separatorHint(endpoint)
+                + Endpoints.listHint(endpoint)));
   }
 }

@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.callback;
 
 import io.cornerstone.internal.environment.SystemEnvironment;
 import io.cornerstone.internal.environment.TimerThread;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.batch.Wakeups;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -9,8 +10,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The callback executor: the one that the user supplied, or the client's own pool.
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * call hangs. The pool is created on first use.
  */
 public final class Callbacks extends SystemEnvironment {
-  private static final Logger LOG = LoggerFactory.getLogger(Callbacks.class);
+  private static final Log LOG = Log.of(Callbacks.class);
 
   private final @Nullable Executor supplied;
   private final Supplier<? extends ExecutorService> pools;

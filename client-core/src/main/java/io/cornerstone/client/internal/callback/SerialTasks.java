@@ -1,10 +1,9 @@
 package io.cornerstone.client.internal.callback;
 
+import io.cornerstone.internal.text.Log;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs tasks on another executor, one at a time and in order. Tasks that are added while another
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * the last element. Each watcher has an instance, so an idle one is a single small object.
  */
 public final class SerialTasks implements Executor {
-  private static final Logger LOG = LoggerFactory.getLogger(SerialTasks.class);
+  private static final Log LOG = Log.of(SerialTasks.class);
   private static final AtomicReferenceFieldUpdater<SerialTasks, Link> LAST =
       AtomicReferenceFieldUpdater.newUpdater(SerialTasks.class, Link.class, "last");
   private static final Runnable NOTHING = () -> {};

@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.config;
 import io.cornerstone.internal.input.MarkdownFence;
 import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.internal.input.Typed;
+import io.cornerstone.internal.text.Log;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -12,12 +13,10 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads names and values from a properties or YAML file. */
 public final class ConfigFile {
-  private static final Logger LOG = LoggerFactory.getLogger(ConfigFile.class);
+  private static final Log LOG = Log.of(ConfigFile.class);
   private static final Pattern YAML_NAME = Pattern.compile("(?s).*\\.(yaml|yml)");
   private static final Pattern YAML_NAME_IN_ANY_CASE = Pattern.compile("(?is).*\\.(yaml|yml)");
   private static final Pattern JSON_NAME = Pattern.compile("(?is).*\\.json");

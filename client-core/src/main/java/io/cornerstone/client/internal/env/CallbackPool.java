@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.env;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.TimerThread;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.batch.Wakeups;
 import java.time.Duration;
 import java.util.Queue;
@@ -13,8 +14,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The client's own pool for user code. It starts with a few threads, which suffice for short
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class CallbackPool extends ThreadPoolExecutor {
   static final int THREADS_MAX = 256;
 
-  private static final Logger LOG = LoggerFactory.getLogger(CallbackPool.class);
+  private static final Log LOG = Log.of(CallbackPool.class);
   private static final int THREADS = 4;
   private static final long IDLE_SECONDS = 30;
 

@@ -1,6 +1,7 @@
 package io.cornerstone.client.internal.env;
 
 import io.cornerstone.client.internal.callback.SerialTasks;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.batch.Wakeups;
 import java.security.SecureRandom;
 import java.util.HashSet;
@@ -20,12 +21,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The environment with the system's clock and threads. */
 public final class SystemEnv {
-  private static final Logger LOG = LoggerFactory.getLogger(SystemEnv.class);
+  private static final Log LOG = Log.of(SystemEnv.class);
   private static final int BLOCKING_THREADS = 2;
 
   /** How many tasks the loop runs before it checks its timers again. */

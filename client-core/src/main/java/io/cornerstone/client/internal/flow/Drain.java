@@ -1,16 +1,15 @@
 package io.cornerstone.client.internal.flow;
 
+import io.cornerstone.internal.text.Log;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a step on one thread at a time. A call while the step runs does not wait: it makes the
  * running thread repeat the step.
  */
 public final class Drain implements Runnable {
-  private static final Logger LOG = LoggerFactory.getLogger(Drain.class);
+  private static final Log LOG = Log.of(Drain.class);
 
   private final Runnable step;
   private final Consumer<Throwable> onThrow;

@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.history;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.client.internal.env.Loop;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.StatusResponse;
 import java.util.ArrayList;
@@ -14,8 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Detects that the cluster was restored from a backup, has lost its data, or was replaced.
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * suspicion costs a few atomic operations. All else runs on the client loop.
  */
 public final class HistoryTracker {
-  private static final Logger LOG = LoggerFactory.getLogger(HistoryTracker.class);
+  private static final Log LOG = Log.of(HistoryTracker.class);
   private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long EXCLUSION_NANOS = TimeUnit.SECONDS.toNanos(10);
 

@@ -6,6 +6,7 @@ import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.lease.LeaseState.LostCause;
+import io.cornerstone.internal.text.Log;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,12 +16,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One user's handle of a lease that is kept alive. */
 final class KeepAliveHandle implements KeepAlive {
-  private static final Logger LOG = LoggerFactory.getLogger(KeepAliveHandle.class);
+  private static final Log LOG = Log.of(KeepAliveHandle.class);
 
   private final LeaseId id;
   private volatile Validity validity;

@@ -14,6 +14,7 @@ import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.LeaseGrpc;
 import io.cornerstone.protocol.LeaseKeepAliveRequest;
 import io.cornerstone.protocol.LeaseKeepAliveResponse;
@@ -35,8 +36,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the keep-alive schedule: connects it to the stream, the clock and the handles of the users.
@@ -45,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * no longer kept alive.
  */
 public final class LeaseKeeper {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
+  private static final Log LOG = Log.of(LeaseKeeper.class);
   private static final CallSpec<LeaseKeepAliveRequest, LeaseKeepAliveResponse, Long> RENEW =
       CallSpec.read(LeaseGrpc.getLeaseKeepAliveMethod(), LeaseKeepAliveResponse::getTTL);
 

@@ -3,11 +3,10 @@ package io.cornerstone.client.internal.lease;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.internal.transport.CallSpec;
 import io.cornerstone.client.internal.transport.Transport;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.MemberListRequest;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Names the cause if a client with a login gets no answer to its keep-alives from etcd's gRPC
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Its member list, unlike that of a member, has no header. Runs on the client loop.
  */
 final class UnansweredRenewals {
-  private static final Logger LOG = LoggerFactory.getLogger(UnansweredRenewals.class);
+  private static final Log LOG = Log.of(UnansweredRenewals.class);
   private static final String CAUSE =
       "etcd's gRPC proxy renews leases without a login, which a cluster with access control"
           + " refuses; connect to the members, or through cornerstone grpc-proxy";

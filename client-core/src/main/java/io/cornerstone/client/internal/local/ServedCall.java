@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.local;
 
+import io.cornerstone.internal.text.Log;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -17,15 +18,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The member's end of a local call. Its handler runs on the loop, and answers from any thread.
  * Messages pass through the marshallers of both ends, which skip the encoding if they agree.
  */
 final class ServedCall<Q, P> extends ServerCall<Q, P> {
-  private static final Logger LOG = LoggerFactory.getLogger(ServedCall.class);
+  private static final Log LOG = Log.of(ServedCall.class);
 
   /** A stream is not ready while the client has not taken this much. */
   private static final int WINDOW_BYTES = 1 << 20;

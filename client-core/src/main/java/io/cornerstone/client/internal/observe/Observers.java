@@ -9,6 +9,7 @@ import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.observe.QueueDepth;
 import io.cornerstone.client.observe.RecipeObserver;
 import io.cornerstone.internal.environment.ListenerCalls;
+import io.cornerstone.internal.text.Log;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,15 +19,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import jdk.jfr.FlightRecorder;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * All observers of one client. JDK Flight Recorder events are written at once, on the current
  * thread. User observers run on the callback executor, each with a queue of its own.
  */
 public final class Observers {
-  private static final Logger LOG = LoggerFactory.getLogger(Observers.class);
+  private static final Log LOG = Log.of(Observers.class);
 
   /**
    * Runtime images without the module {@code jdk.jfr} lack the classes that {@link Recorder} needs.

@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.stm;
 
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
+import io.cornerstone.internal.text.Log;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -12,8 +13,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides when one run of an asynchronous body has ended, and refuses it if a write comes later. A
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class BodyStages {
-  private static final Logger LOG = LoggerFactory.getLogger(BodyStages.class);
+  private static final Log LOG = Log.of(BodyStages.class);
 
   private enum Phase {
     RUNNING,

@@ -6,6 +6,7 @@ import io.cornerstone.internal.input.SecretCertificates;
 import io.cornerstone.internal.input.Source;
 import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.text.Log;
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettySslContextChannelCredentials;
@@ -22,12 +23,10 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Creates channel credentials from {@link TlsFiles}. */
 public final class Tls {
-  private static final Logger LOG = LoggerFactory.getLogger(Tls.class);
+  private static final Log LOG = Log.of(Tls.class);
 
   /** A resumed session would skip the verification of the server. 0 would mean no limit. */
   private static final long SESSION_SECONDS = 1;

@@ -4,12 +4,11 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.internal.env.ClientClock;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.internal.environment.TimeLimits;
+import io.cornerstone.internal.text.Log;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs an action when a deadline passes: never early, and at most one tick late. Thread-safe.
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * gRPC's own deadlines are not used, because it sets a timer per call on one of its threads.
  */
 final class Deadlines {
-  private static final Logger LOG = LoggerFactory.getLogger(Deadlines.class);
+  private static final Log LOG = Log.of(Deadlines.class);
 
   /** Deadlines are rounded up to this, so that those of a burst of calls pass together. */
   static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);

@@ -6,6 +6,7 @@ import io.cornerstone.client.internal.address.Names;
 import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.internal.environment.BackoffPolicy;
+import io.cornerstone.internal.text.Log;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,8 +15,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Resolves the endpoints of a client to addresses. Names are resolved when the client starts,
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * <p>Runs on the client loop, unless stated otherwise.
  */
 final class Discovery {
-  private static final Logger LOG = LoggerFactory.getLogger(Discovery.class);
+  private static final Log LOG = Log.of(Discovery.class);
 
   /** Time between two lookups of a name. */
   private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(60);

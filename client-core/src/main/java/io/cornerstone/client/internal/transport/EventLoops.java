@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.transport;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.internal.env.OwnThreads;
 import io.cornerstone.internal.environment.CleanThreads;
+import io.cornerstone.internal.text.Log;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollEventLoopGroup;
@@ -13,8 +14,6 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The event loops that all open clients share, since more loops than cores cost throughput. They
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * channel by seconds, and then fail if a container has closed their class loader.
  */
 final class EventLoops {
-  private static final Logger LOG = LoggerFactory.getLogger(EventLoops.class);
+  private static final Log LOG = Log.of(EventLoops.class);
 
   /** A connection uses one thread, and most clusters have three members. */
   static final int THREADS_MAX = 3;

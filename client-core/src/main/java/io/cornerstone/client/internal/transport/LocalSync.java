@@ -6,21 +6,20 @@ import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.local.LocalMember;
 import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.text.Log;
 import io.grpc.ChannelCredentials;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the endpoints of a client of the member in this JVM: that member first, then the others
  * that it knows. Costs no request and no timer. Runs on the client loop.
  */
 final class LocalSync {
-  private static final Logger LOG = LoggerFactory.getLogger(LocalSync.class);
+  private static final Log LOG = Log.of(LocalSync.class);
 
   private final Transport transport;
   private final LocalMember member;

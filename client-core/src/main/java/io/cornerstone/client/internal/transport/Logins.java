@@ -5,6 +5,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.internal.input.PasswordFile;
 import io.cornerstone.internal.input.PasswordHint;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.AuthGrpc;
 import io.cornerstone.protocol.AuthenticateRequest;
 import io.cornerstone.protocol.AuthenticateResponse;
@@ -14,8 +15,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs in with the user's password. {@link Tokens} makes one login at a time.
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * <p>Runs on the client loop.
  */
 final class Logins {
-  private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
+  private static final Log LOG = Log.of(Logins.class);
 
   /** A login waits this long for the file, which may be on a disk that hangs. */
   private static final long READ_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);

@@ -7,6 +7,7 @@ import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.PlainEndpoints;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.MemberListRequest;
@@ -18,8 +19,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Periodically reads the member list of the cluster and replaces the endpoints by it.
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * <p>Runs on the client loop.
  */
 final class MemberSync {
-  private static final Logger LOG = LoggerFactory.getLogger(MemberSync.class);
+  private static final Log LOG = Log.of(MemberSync.class);
   private static final CallSpec<MemberListRequest, MemberListResponse, MemberListResponse> LIST =
       CallSpec.read(ClusterGrpc.getMemberListMethod(), Function.identity());
 

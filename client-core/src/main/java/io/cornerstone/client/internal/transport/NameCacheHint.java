@@ -2,17 +2,16 @@ package io.cornerstone.client.internal.transport;
 
 import com.google.common.net.InetAddresses;
 import io.cornerstone.client.internal.address.Address;
+import io.cornerstone.internal.text.Log;
 import java.security.Security;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs once that the JVM's DNS cache can be the cause of an outage. The cache belongs to the
  * application, so the client does not change it. Thread-safe.
  */
 final class NameCacheHint {
-  private static final Logger LOG = LoggerFactory.getLogger(NameCacheHint.class);
+  private static final Log LOG = Log.of(NameCacheHint.class);
 
   private final AtomicBoolean isGiven = new AtomicBoolean();
 

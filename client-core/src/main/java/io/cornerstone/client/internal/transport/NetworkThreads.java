@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.internal.env.OwnThreads;
 import io.cornerstone.internal.input.HostLookups;
+import io.cornerstone.internal.text.Log;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
@@ -9,12 +10,10 @@ import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The threads of one client's channels: the shared event loops, and its own for lookups. */
 final class NetworkThreads {
-  private static final Logger LOG = LoggerFactory.getLogger(NetworkThreads.class);
+  private static final Log LOG = Log.of(NetworkThreads.class);
 
   private final OwnThreads threads = new OwnThreads();
   private final HostLookups lookups =

@@ -1,18 +1,17 @@
 package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.internal.env.ClientClock;
+import io.cornerstone.internal.text.Log;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Counts the open calls of a client, and warns if they can delay the renewals of leases. It refuses
  * no call, since a bound would fail bursts that succeed without one. Thread-safe.
  */
 final class OpenCalls {
-  private static final Logger LOG = LoggerFactory.getLogger(OpenCalls.class);
+  private static final Log LOG = Log.of(OpenCalls.class);
   private static final int QUIET_MAX = 10_000;
   private static final long WARNING_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 

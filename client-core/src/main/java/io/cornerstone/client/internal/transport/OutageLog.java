@@ -3,16 +3,15 @@ package io.cornerstone.client.internal.transport;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.retry.Failure;
+import io.cornerstone.internal.text.Log;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs one line when an outage of an endpoint begins, and one when it ends. A single lost
  * connection or missed deadline is no outage. Thread-safe.
  */
 final class OutageLog {
-  private static final Logger LOG = LoggerFactory.getLogger(OutageLog.class);
+  private static final Log LOG = Log.of(OutageLog.class);
 
   /** Failures are an outage if they continue for this time without a success. */
   static final long OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(1);

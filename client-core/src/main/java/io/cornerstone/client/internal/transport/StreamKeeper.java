@@ -6,6 +6,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.ClientCall;
@@ -17,8 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A long-lived stream to any one member. When it is lost, it is opened again while it has users, at
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * slows the connection down instead of filling a queue.
  */
 public final class StreamKeeper<Q, P extends MessageLite> implements MessageStream<Q> {
-  private static final Logger LOG = LoggerFactory.getLogger(StreamKeeper.class);
+  private static final Log LOG = Log.of(StreamKeeper.class);
   private static final Metadata.Key<String> HAS_LEADER =
       Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 

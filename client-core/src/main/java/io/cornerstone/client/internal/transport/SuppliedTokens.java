@@ -3,6 +3,7 @@ package io.cornerstone.client.internal.transport;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.internal.input.TokenText;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.StatusCode;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -10,8 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks the application's supplier for tokens, in place of a login.
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p>Runs on the client loop.
  */
 final class SuppliedTokens {
-  private static final Logger LOG = LoggerFactory.getLogger(SuppliedTokens.class);
+  private static final Log LOG = Log.of(SuppliedTokens.class);
   private static final long PATIENCE_SECONDS = 30;
   private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 

@@ -9,6 +9,7 @@ import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
 import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.input.TokenText;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.Metadata;
@@ -23,8 +24,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The authentication token of the client.
@@ -44,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * <p>The current token can be read on all threads. Logins run on the client loop.
  */
 final class Tokens {
-  private static final Logger LOG = LoggerFactory.getLogger(Tokens.class);
+  private static final Log LOG = Log.of(Tokens.class);
   private static final Metadata.Key<String> KEY =
       Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 

@@ -15,14 +15,13 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.text.Log;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * {@link Watch} over gRPC.
@@ -38,7 +37,7 @@ public record GrpcWatch(
     @Nullable ResyncOptions resync,
     @Nullable Subscription subscription)
     implements OptionedWatch {
-  private static final Logger LOG = LoggerFactory.getLogger(GrpcWatch.class);
+  private static final Log LOG = Log.of(GrpcWatch.class);
 
   /**
    * What the successive watchers of a slow subscriber share.

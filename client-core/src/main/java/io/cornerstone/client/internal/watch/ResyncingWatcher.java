@@ -22,6 +22,7 @@ import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.util.List;
@@ -32,8 +33,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A watcher that continues after compactions, restores and too large revisions. When its plain
@@ -46,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * beginning of a resync's delivery and with the start of a plain watcher, so neither follows it.
  */
 final class ResyncingWatcher implements Watcher {
-  private static final Logger LOG = LoggerFactory.getLogger(ResyncingWatcher.class);
+  private static final Log LOG = Log.of(ResyncingWatcher.class);
   private static final Bytes ZERO = KeyRange.all().rangeEnd();
 
   /** The functions of the client that a resyncing watcher uses. */

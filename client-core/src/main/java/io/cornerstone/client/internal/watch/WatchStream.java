@@ -18,6 +18,7 @@ import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.ResponseHeader;
@@ -32,8 +33,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One gRPC stream that carries many watchers. The {@link WatchMux} makes the decisions, and this
@@ -48,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * loss or replacement, the multiplexer creates all watchers again where they had stopped.
  */
 final class WatchStream {
-  private static final Logger LOG = LoggerFactory.getLogger(WatchStream.class);
+  private static final Log LOG = Log.of(WatchStream.class);
 
   /**
    * A revision that is too large causes a warning at each try, so the stream limits its warnings.

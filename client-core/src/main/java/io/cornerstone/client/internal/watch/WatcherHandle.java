@@ -15,6 +15,7 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.QuickListener;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.ResponseHeader;
 import java.util.ArrayList;
@@ -25,8 +26,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A user's handle of one watcher. Delivers events on the callback executor, in order.
@@ -41,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * the delivered events from the dropped ones.
  */
 final class WatcherHandle implements Watcher, HistoryBound {
-  private static final Logger LOG = LoggerFactory.getLogger(WatcherHandle.class);
+  private static final Log LOG = Log.of(WatcherHandle.class);
   private static final AtomicIntegerFieldUpdater<WatcherHandle> PENDING =
       AtomicIntegerFieldUpdater.newUpdater(WatcherHandle.class, "pending");
   private static final AtomicLongFieldUpdater<WatcherHandle> PENDING_BYTES =

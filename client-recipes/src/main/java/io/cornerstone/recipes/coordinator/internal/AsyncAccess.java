@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
@@ -86,21 +87,21 @@ public record AsyncAccess(
       if (timeout != null && cluster.isBlockedByCaller(lock)) {
         throw new IllegalStateException(
             "a coroutine would wait forever for %s, which its thread holds through a blocking call; use withLockSuspending for both, or neither"
-                .formatted(cluster.title()));
+                .formatted(Printable.of(cluster.title())));
       }
       return wait.start(lock.gate(), wait::requestFromCluster);
     }
     if (!cluster.isPartOf(held.taken())) {
       throw new IllegalStateException(
           "this coroutine holds some of the %s through another call, and could deadlock; take all names in the outermost call"
-              .formatted(cluster.title()));
+              .formatted(Printable.of(cluster.title())));
     }
     if (held.isShared() && !cluster.isShared()) {
       if (timeout == null) {
         return ParkingFuture.completedFuture(Optional.empty());
       }
       throw new IllegalStateException(
-          "work that holds the read lock would wait forever for " + cluster.title());
+          "work that holds the read lock would wait forever for " + Printable.of(cluster.title()));
     }
     Optional<FairGate> gate = held.isShared() ? Optional.empty() : Optional.of(held.nestedGate());
     return wait.start(gate, () -> wait.reenter(held));

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -271,7 +272,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
     if (held != null && !(held.isShared() && isShared())) {
       throw new IllegalStateException(
           "a blocking call would wait forever for %s, which its coroutine holds; use withLockSuspending for both, or neither"
-              .formatted(title()));
+              .formatted(Printable.of(title())));
     }
     NestedWaits waits = nestedWaits();
     return waits == null ? new Slot() : waits.await(names);
@@ -326,12 +327,17 @@ public final class ClusterLock implements LockSource<Acquisition> {
             ? local.get().describe(names.size() == 1 ? "it" : "one of them", context.instanceName())
             : Holders.describe(context, names, use);
     return new TimeoutException(
-        title()
-            + (names.size() == 1 ? " was" : " were")
-            + " not acquired within "
-            + Durations.text(timeout)
-            + ": "
-            + obstacle
-            + context.openHolds().describeOldest(this).map(origin -> "; " + origin).orElse(""));
+        Printable.of(
+            title()
+                + (names.size() == 1 ? " was" : " were")
+                + " not acquired within "
+                + Durations.text(timeout)
+                + ": "
+                + obstacle
+                + context
+                    .openHolds()
+                    .describeOldest(this)
+                    .map(origin -> "; " + origin)
+                    .orElse("")));
   }
 }

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.group.Group;
 import io.cornerstone.recipes.group.GroupListener;
 import io.cornerstone.recipes.group.GroupMember;
@@ -13,15 +14,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Follows a group for one listener, and again after a refusal, once that has worked. The listener
  * then gets the changes in between together, as after a lost connection.
  */
 public final class GroupFollowing implements Registration, GroupListener {
-  private static final Logger LOG = LoggerFactory.getLogger(Group.class);
+  private static final Log LOG = Log.of(Group.class);
 
   private final Group group;
   private final GroupListener listener;

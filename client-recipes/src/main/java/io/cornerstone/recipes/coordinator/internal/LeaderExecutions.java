@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.coordinator.internal.LeaderWork.Code;
 import io.cornerstone.recipes.internal.context.Execution;
@@ -17,12 +18,10 @@ import io.cornerstone.recipes.session.SessionExpiredException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The three kinds of {@link LeaderWork.Execution}, and the log lines about their ends. */
 final class LeaderExecutions {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaderLoop.class);
+  private static final Log LOG = Log.of(LeaderLoop.class);
 
   /** A task that returns sooner than this has probably started something that runs on. */
   private static final Duration SHORT_RUN = Duration.ofSeconds(1);

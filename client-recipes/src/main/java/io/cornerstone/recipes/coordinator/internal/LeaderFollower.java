@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leader;
 import io.cornerstone.recipes.election.LeaderObservation;
@@ -18,15 +19,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells a listener the name of the instance that leads an election, as {@link Holders#leader} would
  * read it. It goes on after the cluster has refused it.
  */
 public final class LeaderFollower implements Registration {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaderFollower.class);
+  private static final Log LOG = Log.of(LeaderFollower.class);
   private static final Duration REFUSAL_PAUSE = Duration.ofSeconds(5);
 
   private final Client client;

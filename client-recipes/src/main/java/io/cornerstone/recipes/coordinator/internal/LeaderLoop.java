@@ -8,6 +8,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
@@ -113,16 +114,18 @@ public final class LeaderLoop implements Registration {
       if (current != null && current.isLasting() && (current.hasBegun || tasks.includesCaller())) {
         return;
       } else if (isOver()) {
-        throw new IllegalStateException("this instance no longer campaigns for " + name);
+        throw new IllegalStateException(
+            "this instance no longer campaigns for " + Printable.of(name));
       } else if (!deadline.await(next)) {
         throw new TimeoutException(
-            "this instance has not begun to lead %s within %s: %s"
-                .formatted(
-                    name,
-                    Durations.text(timeout),
-                    isLeader()
-                        ? "it is elected, but onElected has not returned"
-                        : Holders.describe(context, List.of(name), use)));
+            Printable.of(
+                "this instance has not begun to lead %s within %s: %s"
+                    .formatted(
+                        name,
+                        Durations.text(timeout),
+                        isLeader()
+                            ? "it is elected, but onElected has not returned"
+                            : Holders.describe(context, List.of(name), use))));
       }
     }
   }

@@ -6,6 +6,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.internal.work.RunningWork;
@@ -21,8 +22,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * All that a coordinator has started, and the order in which it is closed. Thread-safe.
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * working can wait and acquire.
  */
 public final class Lifecycle {
-  private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
+  private static final Log LOG = Log.of(Lifecycle.class);
 
   /** For the calls that consumers have sent before they saw the instance go. */
   private static final Duration DRAIN_MAX = Duration.ofMillis(500);

@@ -4,6 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners.Backlog;
 import io.cornerstone.recipes.internal.plumbing.ChangeListeners.Immediate;
@@ -15,8 +16,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A service or a configuration in memory, with its listeners. An asynchronous recipe follows the
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * @param <T> its value
  */
 public final class LiveCopy<V, T> implements Registration {
-  private static final Logger LOG = LoggerFactory.getLogger(LiveCopy.class);
+  private static final Log LOG = Log.of(LiveCopy.class);
 
   /**
    * While a copy is read again, its callers wait this long for it, and then use the old one. A

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
@@ -16,15 +17,13 @@ import io.cornerstone.recipes.internal.work.TimeLimit;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One piece of work under a lock or permits, which has a caller. This class enforces the hold
  * timeout, and says what that caller gets. The work keeps the lock until it ends.
  */
 public final class LockedRun implements Registration {
-  private static final Logger LOG = LoggerFactory.getLogger(LockedRun.class);
+  private static final Log LOG = Log.of(LockedRun.class);
 
   private final Context context;
   private final String title;

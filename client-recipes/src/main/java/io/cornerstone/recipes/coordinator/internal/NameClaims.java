@@ -7,6 +7,8 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.coordinator.internal.NameUse.Relation;
 import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -18,15 +20,13 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds names that are in use for two kinds of recipes: at once within one coordinator, and by
  * their {@linkplain Note notes} in other processes. Thread-safe.
  */
 public final class NameClaims {
-  private static final Logger LOG = LoggerFactory.getLogger(NameClaims.class);
+  private static final Log LOG = Log.of(NameClaims.class);
   private static final int WARNINGS_MAX = 1_000;
 
   /** Locks can have a new name for each call, so only some names are checked in each interval. */
@@ -94,7 +94,7 @@ public final class NameClaims {
     List<NameUse> others = List.copyOf(uses.elementSet());
     for (NameUse other : others) {
       if (use.relationTo(other).isRefused()) {
-        throw new IllegalStateException(describe(name, use, other, "this instance"));
+        throw new IllegalStateException(Printable.of(describe(name, use, other, "this instance")));
       }
     }
     uses.add(use);

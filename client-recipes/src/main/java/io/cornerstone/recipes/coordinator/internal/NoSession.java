@@ -2,6 +2,7 @@ package io.cornerstone.recipes.coordinator.internal;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Diagnosis;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.OpeningFailure;
@@ -25,7 +26,10 @@ public final class NoSession {
       throws InterruptedException {
     String cause = sessions.current().isPresent() ? "" : cause(sessions);
     return new TimeoutException(
-        cause.isEmpty() ? message : message + "; there is no session with the cluster" + cause);
+        Printable.of(
+            cause.isEmpty()
+                ? message
+                : message + "; there is no session with the cluster" + cause));
   }
 
   /**

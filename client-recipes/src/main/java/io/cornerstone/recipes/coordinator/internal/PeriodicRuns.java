@@ -8,6 +8,7 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.internal.environment.TimeLimits;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
@@ -20,8 +21,6 @@ import io.cornerstone.recipes.internal.work.WorkId;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The task of a leader that starts a job once per period. It uses no wall clock.
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * period, the lease is replaced by one for the remaining time, and revoked.
  */
 public final class PeriodicRuns implements LeaderWork.Code {
-  private static final Logger LOG = LoggerFactory.getLogger(PeriodicRuns.class);
+  private static final Log LOG = Log.of(PeriodicRuns.class);
 
   /** Leases count in whole seconds, rounded down. */
   private static final Duration MARGIN = Duration.ofSeconds(1);

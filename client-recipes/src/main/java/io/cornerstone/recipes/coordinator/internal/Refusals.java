@@ -3,18 +3,17 @@ package io.cornerstone.recipes.coordinator.internal;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts an asynchronous recipe again after the cluster has refused it, and logs one warning for
  * each series of refusals. Thread-safe.
  */
 final class Refusals {
-  private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
+  private static final Log LOG = Log.of(Refusals.class);
   private static final Duration PAUSE_FIRST = Duration.ofMillis(500);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(5);
 

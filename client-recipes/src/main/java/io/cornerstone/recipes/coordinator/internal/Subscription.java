@@ -10,6 +10,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
 import io.cornerstone.recipes.internal.plumbing.Retry;
@@ -17,15 +18,13 @@ import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.pubsub.Topic;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A subscription to a topic that has a known start, and continues after a gap in the history and
  * after a refusal. It is a chain of reads, watchers and pauses, of which one runs at a time.
  */
 public final class Subscription<T> implements Registration, Topic.Subscriber<T> {
-  private static final Logger LOG = LoggerFactory.getLogger(Subscription.class);
+  private static final Log LOG = Log.of(Subscription.class);
   private static final GetOptions REVISION_ONLY = GetOptions.DEFAULT.withCountOnly();
 
   private final Client client;

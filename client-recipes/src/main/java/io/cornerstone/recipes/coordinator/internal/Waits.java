@@ -5,6 +5,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.coordinator.internal.quota.QuotaCheck;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -20,8 +21,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Blocks the callers of a coordinator while they wait for results and for sessions. There are three
@@ -41,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * answer; see {@link OutageCheck}.
  */
 public final class Waits {
-  private static final Logger LOG = LoggerFactory.getLogger(Waits.class);
+  private static final Log LOG = Log.of(Waits.class);
 
   /**
    * How often a wait for a session checks that the client is still open. It bounds how late the

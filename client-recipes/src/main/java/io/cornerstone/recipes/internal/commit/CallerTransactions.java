@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.commit;
 
+import io.cornerstone.internal.text.Printable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,7 @@ public final class CallerTransactions {
       throw new IllegalStateException(
           "this coordinator cannot see transactions; make it a bean of an application with"
               + " cornerstone-spring-boot-starter, or write to "
-              + write.target()
+              + Printable.of(write.target())
               + " yourself after the commit");
     }
     bound.sendAfterCommit(write);

@@ -8,6 +8,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -21,8 +22,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells an outage of the cluster from an election or a full queue, which also hold up a write.
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * changes nothing, because a cluster whose disks hang can still answer reads. Thread-safe.
  */
 final class KnownOutage {
-  private static final Logger LOG = LoggerFactory.getLogger(KnownOutage.class);
+  private static final Log LOG = Log.of(KnownOutage.class);
 
   /** A healthy cluster answers a write within this time. */
   private static final Duration SLOW = Duration.ofMillis(500);

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.internal.commit;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.util.Map;
 import java.util.Optional;
@@ -9,8 +10,6 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Bounds and reports the puts that go on after their callers have returned. The items themselves
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class PutBuffer {
-  private static final Logger LOG = LoggerFactory.getLogger(PutBuffer.class);
+  private static final Log LOG = Log.of(PutBuffer.class);
   private static final long BYTES_MAX = 64L << 20;
 
   @GuardedBy("this")

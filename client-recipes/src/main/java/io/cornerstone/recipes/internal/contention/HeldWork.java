@@ -8,6 +8,7 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.context.Execution;
@@ -28,8 +29,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs work under a hold, and stops it before the guaranteed time of the hold ends.
@@ -44,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class HeldWork {
-  private static final Logger LOG = LoggerFactory.getLogger(HeldWork.class);
+  private static final Log LOG = Log.of(HeldWork.class);
 
   /** See {@link #marginFor}. */
   public static final Duration MARGIN_MAX = Duration.ofSeconds(1);

@@ -14,6 +14,7 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.Subject;
@@ -39,8 +40,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a key in the cluster until it is closed: creates it in each session of a {@link
@@ -58,7 +57,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 public final class KeptKey implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(KeptKey.class);
+  private static final Log LOG = Log.of(KeptKey.class);
 
   /** Between two attempts that the cluster refuses. */
   private static final Duration REFUSAL_PAUSE = Duration.ofSeconds(5);

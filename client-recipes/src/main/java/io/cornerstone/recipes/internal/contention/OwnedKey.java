@@ -12,6 +12,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.WaiterFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.ReleaseRequest;
@@ -27,8 +28,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A hold with one key, which is attached to the lease of a session. The hold lasts while the key
@@ -47,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * value.
  */
 public class OwnedKey extends AbstractHold {
-  private static final Logger LOG = LoggerFactory.getLogger(OwnedKey.class);
+  private static final Log LOG = Log.of(OwnedKey.class);
 
   /** A hold watches its key after 100 ms, even if its user does not ask for a loss. */
   private static final Duration WATCH_DELAY = Duration.ofMillis(100).minus(LossWatch.WATCH_DELAY);

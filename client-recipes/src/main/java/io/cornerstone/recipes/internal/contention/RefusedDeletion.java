@@ -4,20 +4,19 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Repeats a deletion that the cluster has refused. The key would otherwise stay for as long as its
  * session, although its owner has given it up.
  */
 public final class RefusedDeletion {
-  private static final Logger LOG = LoggerFactory.getLogger(RefusedDeletion.class);
+  private static final Log LOG = Log.of(RefusedDeletion.class);
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   private RefusedDeletion() {}

@@ -13,6 +13,7 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Retry;
@@ -28,8 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks one holder to release, and forces it after the grace period.
@@ -48,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 final class ReleaseRequester {
-  private static final Logger LOG = LoggerFactory.getLogger(ReleaseRequester.class);
+  private static final Log LOG = Log.of(ReleaseRequester.class);
   private static final Duration TTL_READ_PAUSE = Duration.ofSeconds(1);
   private static final long ANY_REVISION = Long.MAX_VALUE - 1;
 

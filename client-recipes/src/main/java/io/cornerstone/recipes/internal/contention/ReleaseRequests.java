@@ -9,6 +9,7 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.TimeLimits;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.ReleaseRequest;
 import io.cornerstone.recipes.internal.layout.KeyParts;
@@ -21,8 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Requests to release a hold. The request for the holder with the key {@code a/<suffix>} is the key
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * the key {@code a!force/<suffix>}; see {@link ReleaseRequester}.
  */
 public final class ReleaseRequests {
-  private static final Logger LOG = LoggerFactory.getLogger(ReleaseRequests.class);
+  private static final Log LOG = Log.of(ReleaseRequests.class);
 
   private ReleaseRequests() {}
 

@@ -6,6 +6,8 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.TimerThread;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
 import java.time.Duration;
@@ -20,8 +22,6 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One run of the user's code, with every reason for which it was told to stop. The outcome, the
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * a reason. Executions nest as work does. Thread-safe.
  */
 public final class Execution {
-  private static final Logger LOG = LoggerFactory.getLogger(Execution.class);
+  private static final Log LOG = Log.of(Execution.class);
 
   /** The stop actions may use this share of the safety margin. The work needs the rest to end. */
   private static final int MARGIN_SHARE = 4;
@@ -173,7 +173,7 @@ public final class Execution {
 
   /** Returns where a thread is now, in the form that a logger prints. */
   public static Throwable stackOf(Thread thread) {
-    Throwable stack = new Throwable("the stack of the thread " + thread.getName());
+    Throwable stack = new Throwable("the stack of the thread " + Printable.of(thread.getName()));
     stack.setStackTrace(thread.getStackTrace());
     return stack;
   }
@@ -311,7 +311,8 @@ public final class Execution {
     } else if (has(Reason.TIMEOUT)) {
       throw new HoldTimeoutException(refusal + "its work has exceeded its timeout: " + subject);
     } else if (has(Reason.CANCELLED) && !isCleanUp) {
-      throw new CancellationException(refusal + "its work was told to stop: " + subject);
+      throw new CancellationException(
+          Printable.of(refusal + "its work was told to stop: " + subject));
     }
   }
 

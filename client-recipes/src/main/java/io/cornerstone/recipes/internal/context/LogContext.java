@@ -1,15 +1,14 @@
 package io.cornerstone.recipes.internal.context;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.text.Log;
 import java.util.HashMap;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /** The values that a thread adds to its log lines, such as a trace id: a copy of SLF4J's MDC. */
 public record LogContext(Map<String, String> values) {
-  private static final Logger LOG = LoggerFactory.getLogger(LogContext.class);
+  private static final Log LOG = Log.of(LogContext.class);
 
   public static LogContext ofThisThread() {
     Map<String, String> values = MDC.getCopyOfContextMap();

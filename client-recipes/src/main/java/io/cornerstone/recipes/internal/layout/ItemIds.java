@@ -3,6 +3,7 @@ package io.cornerstone.recipes.internal.layout;
 import com.google.common.hash.Hashing;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
+import io.cornerstone.internal.text.Printable;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -80,7 +81,7 @@ public final class ItemIds {
   @CanIgnoreReturnValue
   public static String requireId(String id) {
     if (!isId(id)) {
-      throw new IllegalArgumentException("not the id of an item: " + id);
+      throw new IllegalArgumentException("not the id of an item: " + Printable.of(id));
     }
     return id;
   }

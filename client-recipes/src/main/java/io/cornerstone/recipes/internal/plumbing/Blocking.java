@@ -5,16 +5,15 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.context.Execution;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Waits for asynchronous calls, for the blocking methods of the API. */
 public final class Blocking {
-  private static final Logger LOG = LoggerFactory.getLogger(Blocking.class);
+  private static final Log LOG = Log.of(Blocking.class);
 
   private Blocking() {}
 

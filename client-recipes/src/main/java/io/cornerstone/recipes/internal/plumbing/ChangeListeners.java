@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.ListenerCalls;
+import io.cornerstone.internal.text.Log;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
 
 /**
  * Listeners for the successive values of a state. Each gets the values in order, on the callback
@@ -22,7 +22,7 @@ public final class ChangeListeners<T> implements Registration {
   private static final int WAITING_MAX = 1_000;
 
   private final Executor callbacks;
-  private final Logger log;
+  private final Log log;
   private final String name;
   private final Backlog backlog;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();

@@ -3,14 +3,13 @@ package io.cornerstone.recipes.internal.plumbing;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.text.Log;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Listeners for a single event. Each is called once, in a separate task, so that a blocking
@@ -19,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * @param <T> the type of the event
  */
 public final class Listeners<T> implements Registration {
-  private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
+  private static final Log LOG = Log.of(Listeners.class);
 
   private final Executor executor;
 
@@ -40,7 +39,7 @@ public final class Listeners<T> implements Registration {
   }
 
   /** Calls code of the user, and logs whatever it throws. */
-  public static void callLogged(Logger log, String message, Runnable listener) {
+  public static void callLogged(Log log, String message, Runnable listener) {
     try {
       listener.run();
     } catch (Throwable e) {

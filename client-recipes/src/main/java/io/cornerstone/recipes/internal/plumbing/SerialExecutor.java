@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.text.Log;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -15,8 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The owner of a recipe's state. It runs steps one at a time, in the order of their submission, so
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>The thread that finds the executor idle runs the step itself, which saves a hand-off.
  */
 public final class SerialExecutor implements Executor {
-  private static final Logger LOG = LoggerFactory.getLogger(SerialExecutor.class);
+  private static final Log LOG = Log.of(SerialExecutor.class);
 
   /** After so many steps a thread returns to its caller, and the callback executor continues. */
   private static final int STEPS_PER_TURN = 64;

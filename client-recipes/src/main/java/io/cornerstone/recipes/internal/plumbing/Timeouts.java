@@ -5,6 +5,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Printable;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -26,7 +27,8 @@ public final class Timeouts {
   public static TimeoutException notAcquired(
       Duration timeout, String subject, @Nullable Throwable cause) {
     TimeoutException late =
-        new TimeoutException("not acquired within " + Durations.text(timeout) + ": " + subject);
+        new TimeoutException(
+            Printable.of("not acquired within " + Durations.text(timeout) + ": " + subject));
     late.initCause(cause);
     return late;
   }

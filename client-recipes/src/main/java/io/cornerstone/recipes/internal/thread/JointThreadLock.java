@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.thread;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.thread.LockOwners.Owner;
 import java.util.HashSet;
@@ -70,8 +71,9 @@ public final class JointThreadLock<A> implements BlockingLock<A> {
     List<ThreadLock<A>> missing = locks.stream().filter(lock -> !lock.isHeldByCaller()).toList();
     if (!missing.isEmpty()) {
       throw new IllegalStateException(
-          "this thread holds only some of the %s, and could deadlock while it waits for %s; take all names in the outermost call"
-              .formatted(source.title(), missing.get(0)));
+          Printable.of(
+              "this thread holds only some of the %s, and could deadlock while it waits for %s; take all names in the outermost call"
+                  .formatted(source.title(), missing.get(0))));
     }
     List<Owner<A>> owners = locks.stream().map(ThreadLock::requireOwner).toList();
     List<A> held = owners.stream().map(owner -> owner.acquisition).distinct().toList();

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.internal.thread;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -23,7 +24,7 @@ public interface LockSource<A> extends BlockingLock<A> {
 
   /** Turns a writer into a reader. Returns false if the hold was lost before. */
   default boolean downgrade(A acquisition) {
-    throw new IllegalStateException(title() + " has no readers");
+    throw new IllegalStateException(Printable.of(title()) + " has no readers");
   }
 
   /** Starts the release for a thread that has died. Does not block. */

@@ -3,6 +3,8 @@ package io.cornerstone.recipes.internal.thread;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -18,8 +20,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A lock of the cluster that belongs to a thread, and is reentrant. For an exclusive lock, the
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * @param <A> one acquisition
  */
 public final class ThreadLock<A> implements Lock, BlockingLock<A> {
-  private static final Logger LOG = LoggerFactory.getLogger(ThreadLock.class);
+  private static final Log LOG = Log.of(ThreadLock.class);
   private static final Duration LIFE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final LockSource<A> source;
@@ -62,7 +62,8 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
     if (owner != null) {
       if (!isShared && !owner.isExclusive) {
         throw new IllegalStateException(
-            "a thread that holds the read lock would wait forever for " + source.title());
+            "a thread that holds the read lock would wait forever for "
+                + Printable.of(source.title()));
       }
       return count(owner);
     }
@@ -139,7 +140,8 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
   Owner<A> requireOwner() {
     Owner<A> owner = caller();
     if (owner == null || (isShared ? owner.sharedCount : owner.exclusiveCount) == 0) {
-      throw new IllegalMonitorStateException("the calling thread does not hold " + source.title());
+      throw new IllegalMonitorStateException(
+          "the calling thread does not hold " + Printable.of(source.title()));
     }
     return owner;
   }

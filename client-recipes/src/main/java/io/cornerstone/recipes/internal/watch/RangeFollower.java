@@ -15,6 +15,7 @@ import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.CopyCheck;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -32,8 +33,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a local copy of the keys in a range: starts a watcher, lists the keys, and applies the
@@ -46,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * one holds the watcher back, which the steps of a {@link SerialExecutor} could not.
  */
 public final class RangeFollower implements Registration {
-  private static final Logger LOG = LoggerFactory.getLogger(RangeFollower.class);
+  private static final Log LOG = Log.of(RangeFollower.class);
   private static final Duration PAUSE_FIRST = Duration.ofMillis(500);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 

@@ -1,16 +1,15 @@
 package io.cornerstone.recipes.internal.work;
 
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.net.SocketException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns when an interrupt has closed the connection of a JDBC statement, as it does on a virtual
  * thread. Nothing else would tell the user that the statement may still run in the database.
  */
 final class AbandonedStatements {
-  private static final Logger LOG = LoggerFactory.getLogger(AbandonedStatements.class);
+  private static final Log LOG = Log.of(AbandonedStatements.class);
 
   private AbandonedStatements() {}
 

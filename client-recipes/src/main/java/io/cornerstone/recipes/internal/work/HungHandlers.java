@@ -7,6 +7,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.StuckRun;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
@@ -23,8 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes the handlers of one worker visible that hang. Thread-safe.
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * the newest worker with a handler then sees that none is free, so the warning comes once.
  */
 public final class HungHandlers implements Registration {
-  private static final Logger LOG = LoggerFactory.getLogger(HungHandlers.class);
+  private static final Log LOG = Log.of(HungHandlers.class);
 
   /** A handler that obeys its interrupt has ended after this time. */
   private static final Duration STOP_TIME = Duration.ofSeconds(1);

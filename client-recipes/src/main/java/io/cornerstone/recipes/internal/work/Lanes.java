@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
@@ -25,7 +26,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
  * Runs the loops of a worker, which are called <i>lanes</i>. There is one lane for each handler,
@@ -49,7 +49,7 @@ public final class Lanes<I> {
   private final Supplier<CompletableFuture<I>> take;
   private final Function<I, Handling> handlings;
   private final HungHandlers hung;
-  private final Logger log;
+  private final Log log;
   private final List<Lane> lanes;
   private final SerialExecutor steps;
   private final WorkerSeries series;
@@ -134,7 +134,7 @@ public final class Lanes<I> {
       Supplier<CompletableFuture<I>> take,
       Function<I, Handling> handlings,
       HungHandlers hung,
-      Logger log) {
+      Log log) {
     this.hung = hung;
     this.sessions = sessions;
     this.take = take;

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.WorkInterceptor;
 import io.cornerstone.recipes.internal.layout.TraceParent;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -8,12 +9,10 @@ import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Tells the interceptor of a coordinator about the puts to all queues on its sessions. */
 public final class PutTracer {
-  private static final Logger LOG = LoggerFactory.getLogger(PutTracer.class);
+  private static final Log LOG = Log.of(PutTracer.class);
 
   private final WorkInterceptor interceptor;
 

@@ -6,6 +6,8 @@ import static java.util.Objects.requireNonNullElseGet;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.WorkInterceptor;
 import io.cornerstone.recipes.internal.context.Execution;
@@ -28,8 +30,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One piece of the user's work, which runs once. This is the only place that calls such work. It
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * that in the meters. Any thread can stop a task.
  */
 public final class Task {
-  private static final Logger LOG = LoggerFactory.getLogger(Task.class);
+  private static final Log LOG = Log.of(Task.class);
 
   /** The MDC has the name of the work under this key. */
   private static final String LOG_KEY = "cornerstone.work";
@@ -320,7 +320,9 @@ public final class Task {
           runner.interceptor().intercept(this);
         }
         if (!hasProceeded) {
-          thrown = new IllegalStateException("the interceptor has not called proceed for " + id);
+          thrown =
+              new IllegalStateException(
+                  "the interceptor has not called proceed for " + Printable.of(id.toString()));
         }
       } catch (Throwable e) {
         thrown = e;
@@ -395,7 +397,11 @@ public final class Task {
         if (stops.has(Reason.TIMEOUT)) {
           throw requireNonNullElseGet(
               late,
-              () -> new TimeoutException("the work of " + id + " has returned after its timeout"));
+              () ->
+                  new TimeoutException(
+                      "the work of "
+                          + Printable.of(id.toString())
+                          + " has returned after its timeout"));
         }
       } catch (Throwable e) {
         thrown = e;

@@ -7,6 +7,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.CleanThreads;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.spring.QueueListeners;
 import io.cornerstone.spring.internal.Connections;
 import io.cornerstone.spring.internal.CornerstoneProperties;
@@ -23,8 +24,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -37,7 +36,7 @@ import org.springframework.util.ClassUtils;
  * the start of every instance.
  */
 final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle, DeclaredWork {
-  private static final Logger LOG = LoggerFactory.getLogger(AnnotatedWork.class);
+  private static final Log LOG = Log.of(AnnotatedWork.class);
   private static final String REFRESH_SCOPE =
       "org.springframework.cloud.context.scope.refresh.RefreshScope";
 

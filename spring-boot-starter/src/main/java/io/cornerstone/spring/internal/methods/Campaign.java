@@ -4,6 +4,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.internal.environment.Waiting;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.election.Election;
@@ -11,12 +12,10 @@ import io.cornerstone.recipes.election.Leader;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The candidacy of this instance in one election, from a start of the context to its stop. */
 final class Campaign {
-  private static final Logger LOG = LoggerFactory.getLogger(Campaign.class);
+  private static final Log LOG = Log.of(Campaign.class);
 
   private final LeaderGate gate;
 

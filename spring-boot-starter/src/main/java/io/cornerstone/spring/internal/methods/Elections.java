@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal.methods;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Coordinator;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,9 @@ final class Elections {
   boolean isLeader(String election) {
     if (!names.contains(election)) {
       throw new IllegalArgumentException(
-          "no method has @LeaderOnly(\"%s\"); the elections are %s".formatted(election, names));
+          Printable.of(
+              "no method has @LeaderOnly(\"%s\"); the elections are %s"
+                  .formatted(election, names)));
     }
     return gate(election).filter(LeaderGate::isLeader).isPresent();
   }

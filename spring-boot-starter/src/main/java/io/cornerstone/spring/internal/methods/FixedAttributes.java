@@ -1,6 +1,7 @@
 package io.cornerstone.spring.internal.methods;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.cornerstone.internal.text.Log;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -8,15 +9,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** The starter reads each annotation once. This class warns when a property in one has changed. */
 final class FixedAttributes {
-  private static final Logger LOG = LoggerFactory.getLogger(FixedAttributes.class);
+  private static final Log LOG = Log.of(FixedAttributes.class);
 
   private final Environment environment;
   private final List<Attribute> attributes = new ArrayList<>();

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
@@ -19,8 +21,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -32,7 +32,7 @@ import org.springframework.util.ReflectionUtils;
  * within the call, the method's own outcome counts, whatever happens to the hold afterwards.
  */
 public final class HeldCall {
-  private static final Logger LOG = LoggerFactory.getLogger(HeldCall.class);
+  private static final Log LOG = Log.of(HeldCall.class);
 
   /** The methods by which a holder ends a hold or a delivery. */
   private static final Set<String> ENDINGS = Set.of("release", "close", "ack", "nack", "fail");
@@ -87,7 +87,7 @@ public final class HeldCall {
     }
     throw new IllegalStateException(
         "this thread is in no method with @UnderLock or @LeaderOnly for the name %s; a call on this, instead of on the bean, ignores these annotations; a job or partition has its hold in its parameter, and a unit test can use CurrentHold.set"
-            .formatted(name));
+            .formatted(Printable.of(name)));
   }
 
   /** The lock or leadership of the innermost call on this thread. */

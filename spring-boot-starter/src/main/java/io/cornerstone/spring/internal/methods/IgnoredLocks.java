@@ -1,7 +1,6 @@
 package io.cornerstone.spring.internal.methods;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.cornerstone.internal.text.Log;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -13,7 +12,7 @@ import org.springframework.util.ClassUtils;
  * does not see mocks, which Spring registers as finished objects.
  */
 public final class IgnoredLocks implements BeanPostProcessor {
-  private static final Logger LOG = LoggerFactory.getLogger(IgnoredLocks.class);
+  private static final Log LOG = Log.of(IgnoredLocks.class);
 
   private final BeanFactory beans;
   private final Environment environment;

@@ -1,12 +1,11 @@
 package io.cornerstone.spring.internal.methods;
 
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.spring.UnderLock;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.Advisor;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.cache.annotation.Cacheable;
@@ -17,7 +16,7 @@ import org.springframework.util.ClassUtils;
 
 /** Warns of retries and caches that run inside the lock of their own method. */
 final class InnerAdvice {
-  private static final Logger LOG = LoggerFactory.getLogger(InnerAdvice.class);
+  private static final Log LOG = Log.of(InnerAdvice.class);
 
   private static final String CACHE_ADVISOR =
       "org.springframework.cache.config.internalCacheAdvisor";

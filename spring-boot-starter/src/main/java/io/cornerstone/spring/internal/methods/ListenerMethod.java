@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.Worker;
@@ -17,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
@@ -28,7 +27,7 @@ import org.springframework.util.ReflectionUtils;
 
 /** A method with {@link QueueListener}. */
 final class ListenerMethod implements BackgroundMethod {
-  private static final Logger LOG = LoggerFactory.getLogger(ListenerMethod.class);
+  private static final Log LOG = Log.of(ListenerMethod.class);
 
   /** These keep the fields of any JSON object. */
   private static final Set<String> TREES =

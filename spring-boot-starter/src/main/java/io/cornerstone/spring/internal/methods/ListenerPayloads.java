@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.JobRun;
@@ -16,14 +17,12 @@ import java.lang.reflect.Type;
 import java.lang.reflect.WildcardType;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
 
 /** Explains to the user why a listener of a queue or of timers cannot read its payloads. */
 final class ListenerPayloads {
-  private static final Logger LOG = LoggerFactory.getLogger(ListenerPayloads.class);
+  private static final Log LOG = Log.of(ListenerPayloads.class);
 
   /**
    * These types stand for running work, and not for data. Any other type may have a deserializer of

@@ -4,6 +4,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.coordinator.internal.Lifecycle;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -15,8 +16,6 @@ import io.cornerstone.recipes.queue.Worker;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 
 /**
@@ -25,7 +24,7 @@ import org.springframework.beans.factory.BeanFactory;
  */
 final class ListenerWorkers
     implements Supplier<Registration>, Worker.Handler<Object>, WorkerSeries.Member {
-  private static final Logger LOG = LoggerFactory.getLogger(ListenerWorkers.class);
+  private static final Log LOG = Log.of(ListenerWorkers.class);
 
   private final BeanFactory beans;
   private final String queue;

@@ -1,6 +1,7 @@
 package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
@@ -17,14 +18,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.env.Environment;
 
 /** A method with {@link UnderLock}. */
 final class LockedMethod {
-  private static final Logger LOG = LoggerFactory.getLogger(LockedMethod.class);
+  private static final Log LOG = Log.of(LockedMethod.class);
 
   private final Method method;
   private final LockNames names;

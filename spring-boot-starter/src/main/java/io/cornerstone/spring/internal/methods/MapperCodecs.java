@@ -9,13 +9,12 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.json.GsonCodec;
 import io.cornerstone.client.json.Jackson3Codec;
 import io.cornerstone.client.json.JacksonCodec;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.spring.JsonCodecs;
 import java.lang.reflect.Type;
 import java.time.Month;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.util.ClassUtils;
 import tools.jackson.databind.module.SimpleModule;
@@ -29,7 +28,7 @@ import tools.jackson.databind.ser.std.ToStringSerializer;
  * application's mapper is with requests.
  */
 final class MapperCodecs {
-  private static final Logger LOG = LoggerFactory.getLogger(MapperCodecs.class);
+  private static final Log LOG = Log.of(MapperCodecs.class);
 
   private MapperCodecs() {}
 

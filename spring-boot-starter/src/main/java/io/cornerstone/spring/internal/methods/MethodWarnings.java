@@ -1,8 +1,7 @@
 package io.cornerstone.spring.internal.methods;
 
+import io.cornerstone.internal.text.Log;
 import java.lang.reflect.Method;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -11,7 +10,7 @@ import org.springframework.scheduling.annotation.Schedules;
 
 /** Warns of annotations that are valid, but probably do not do what was meant. */
 final class MethodWarnings {
-  private static final Logger LOG = LoggerFactory.getLogger(MethodWarnings.class);
+  private static final Log LOG = Log.of(MethodWarnings.class);
 
   private MethodWarnings() {}
 

@@ -1,6 +1,7 @@
 package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.PartitionHold;
 import io.cornerstone.recipes.Partitions;
@@ -12,14 +13,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 
 /** A method with {@link Partitioned}. */
 final class PartitionMethod implements BackgroundMethod {
-  private static final Logger LOG = LoggerFactory.getLogger(PartitionMethod.class);
+  private static final Log LOG = Log.of(PartitionMethod.class);
 
   private final Set<Execution> running = ConcurrentHashMap.newKeySet();
   private final Method method;

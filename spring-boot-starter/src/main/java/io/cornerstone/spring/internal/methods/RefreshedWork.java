@@ -1,10 +1,9 @@
 package io.cornerstone.spring.internal.methods;
 
+import io.cornerstone.internal.text.Log;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.DisposableBean;
@@ -20,7 +19,7 @@ import org.springframework.util.ClassUtils;
 
 /** Tells the annotated methods of Spring Cloud's refreshes, whichever source has caused them. */
 final class RefreshedWork implements ApplicationListener<ApplicationEvent> {
-  private static final Logger LOG = LoggerFactory.getLogger(RefreshedWork.class);
+  private static final Log LOG = Log.of(RefreshedWork.class);
 
   private final ConfigurableListableBeanFactory beans;
   private final AnnotatedBeans annotated;

@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal.methods;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.spring.QueueListeners;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -97,7 +98,8 @@ final class Workers implements QueueListeners {
 
   private void requireKnown(String queue) {
     if (!isKnown.test(queue)) {
-      throw new IllegalArgumentException("no method has @QueueListener(\"" + queue + "\")");
+      throw new IllegalArgumentException(
+          "no method has @QueueListener(\"" + Printable.of(queue) + "\")");
     }
   }
 

@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal.testing;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.Waiting;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
 import io.cornerstone.spring.internal.ShownEndpoints;
@@ -16,8 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
@@ -30,7 +29,7 @@ import org.springframework.test.context.event.AfterTestMethodEvent;
 
 /** The cluster of one context, and the properties that lead the application to it. */
 final class ContextCluster extends MapPropertySource {
-  private static final Logger LOG = LoggerFactory.getLogger(ContextCluster.class);
+  private static final Log LOG = Log.of(ContextCluster.class);
   private static final String NAME = "cornerstoneTestCluster";
 
   private final @Nullable TestCluster own;

@@ -1,11 +1,10 @@
 package io.cornerstone.spring.internal.transactions;
 
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.commit.CallerTransactions.Recipe;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -16,7 +15,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * warning waits for the end of the transaction, and comes only if the write preceded that end.
  */
 final class EarlyWriteWarnings {
-  private static final Logger LOG = LoggerFactory.getLogger(EarlyWriteWarnings.class);
+  private static final Log LOG = Log.of(EarlyWriteWarnings.class);
 
   /** Names can be made from data. Further ones get no warning. */
   private static final int TARGETS_MAX = 1_000;

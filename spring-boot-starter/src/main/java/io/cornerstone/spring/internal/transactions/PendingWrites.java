@@ -1,5 +1,6 @@
 package io.cornerstone.spring.internal.transactions;
 
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.AfterCommitException;
 import io.cornerstone.recipes.internal.commit.DeferredWrite;
 import java.util.ArrayList;
@@ -7,8 +8,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -25,7 +24,7 @@ import org.springframework.util.ClassUtils;
  * writes. {@code afterCompletion} sends what is left, and can only log a failure.
  */
 final class PendingWrites implements TransactionSynchronization {
-  private static final Logger LOG = LoggerFactory.getLogger(PendingWrites.class);
+  private static final Log LOG = Log.of(PendingWrites.class);
   private static final boolean HAS_JDBC =
       ClassUtils.isPresent(
           "org.springframework.jdbc.datasource.JdbcTransactionObjectSupport",

@@ -1,5 +1,6 @@
 package io.cornerstone.spring.internal.transactions;
 
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.internal.commit.CallerTransactions;
 import io.cornerstone.recipes.internal.commit.DeferredWrite;
 import java.util.ArrayList;
@@ -37,12 +38,12 @@ final class SpringTransactions implements CallerTransactions.Framework {
           "the transaction of this thread does not report its commit, as is the default for JMS,"
               + " RabbitMQ, Kafka and Pulsar; call setTransactionSynchronization("
               + "SYNCHRONIZATION_ALWAYS) on its transaction manager, or write to "
-              + write.target()
+              + Printable.of(write.target())
               + " with a plain call after the transaction");
     } else if (hasReactiveManager) {
       throw new IllegalStateException(
           "this thread has no transaction, and a reactive one would be invisible here; write to "
-              + write.target()
+              + Printable.of(write.target())
               + " with a plain call, after the transactional publisher or function has completed");
     } else {
       write.sendNow();

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.coordinator.internal.cron;
 
+import io.cornerstone.internal.text.Printable;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -93,14 +94,14 @@ public final class Cron {
     String wrong = "wrong cron expression \"" + expression + "\": ";
     Optional<String> hint = hintFor(expression, fields.length);
     if (hint.isPresent()) {
-      throw new IllegalArgumentException(wrong + hint.get());
+      throw new IllegalArgumentException(Printable.of(wrong + hint.get()));
     }
     try {
       return new Cron(fields, new BitSet(), zone);
     } catch (IllegalArgumentException e) {
       boolean mayBeQuartz = fields.length == 6 && expression.contains("?");
       throw new IllegalArgumentException(
-          wrong + e.getMessage() + (mayBeQuartz ? "; " + USE_QUARTZ : ""));
+          Printable.of(wrong + e.getMessage() + (mayBeQuartz ? "; " + USE_QUARTZ : "")));
     }
   }
 
@@ -144,7 +145,7 @@ public final class Cron {
           zone);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "wrong Quartz expression \"" + expression + "\": " + e.getMessage());
+          Printable.of("wrong Quartz expression \"" + expression + "\": " + e.getMessage()));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.coordinator.internal.cron;
 
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Schedule;
 import java.time.DayOfWeek;
 import java.time.Month;
@@ -10,15 +11,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Rewrites the lenient forms of Quartz into plain ones, which every release can read. It leaves all
  * other text as it is, since stored schedules are compared by their texts.
  */
 public final class QuartzSpelling {
-  private static final Logger LOG = LoggerFactory.getLogger(Schedule.class);
+  private static final Log LOG = Log.of(Schedule.class);
 
   private static final int DAY_OF_WEEK = 5;
   private static final int WARNED_MAX = 100;

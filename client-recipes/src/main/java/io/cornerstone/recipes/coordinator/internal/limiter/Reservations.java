@@ -7,6 +7,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.internal.layout.LimiterState;
 import io.cornerstone.recipes.internal.layout.Rate;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -140,8 +141,9 @@ final class Reservations {
             .orElseThrow(
                 () ->
                     new IllegalStateException(
-                        "the key %s is not that of a rate limiter of this version; delete it, or use another name"
-                            .formatted(key)));
+                        Printable.of(
+                            "the key %s is not that of a rate limiter of this version; delete it, or use another name"
+                                .formatted(key))));
     clock.adopt(state.writtenNanos());
     return new Seen(state, Deadline.after(FRESH, client));
   }

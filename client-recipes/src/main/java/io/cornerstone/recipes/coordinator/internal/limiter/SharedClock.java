@@ -4,18 +4,17 @@ import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.layout.LimiterState;
 import java.time.Duration;
 import java.time.InstantSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The wall clock of a process, advanced to the latest time that it has seen from any process. It
  * never goes back. So a clock that is far ahead moves the others once, and does not block them.
  */
 final class SharedClock {
-  private static final Logger LOG = LoggerFactory.getLogger(SharedClock.class);
+  private static final Log LOG = Log.of(SharedClock.class);
 
   private static final Duration SKEW_MAX = Duration.ofSeconds(1);
 

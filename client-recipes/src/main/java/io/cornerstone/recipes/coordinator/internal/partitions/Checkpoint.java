@@ -9,6 +9,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.LastingData;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.PartitionHold.Conversion;
 import io.cornerstone.recipes.coordinator.internal.partitions.Generations.Generation;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
@@ -91,14 +92,15 @@ public final class Checkpoint {
 
   private IllegalStateException notConverted(Generation source) {
     return new IllegalStateException(
-        ("the checkpoints of %s are for another count of partitions: %d, not %d. Pass a conversion to"
-                + " hold.checkpointOrConvert, such as PartitionHold.Conversion.START_EMPTY; or go back to that count;"
-                + " or delete the keys under %s to start without checkpoints")
-            .formatted(
-                store.name(),
-                source.count(),
-                store.count(),
-                store.keys().checkpoints().key().utf8()));
+        Printable.of(
+            ("the checkpoints of %s are for another count of partitions: %d, not %d. Pass a conversion to"
+                    + " hold.checkpointOrConvert, such as PartitionHold.Conversion.START_EMPTY; or go back to that count;"
+                    + " or delete the keys under %s to start without checkpoints")
+                .formatted(
+                    store.name(),
+                    source.count(),
+                    store.count(),
+                    store.keys().checkpoints().key().utf8())));
   }
 
   public static void requireSmall(Bytes value) {

@@ -12,6 +12,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.PartitionHold.Conversion;
 import io.cornerstone.recipes.coordinator.internal.partitions.Generations.Generation;
@@ -28,8 +29,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the {@link Generations} for the owners of one session, and converts the checkpoints of
@@ -43,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * Any owner can continue after a crash.
  */
 final class CountChange {
-  private static final Logger LOG = LoggerFactory.getLogger(CountChange.class);
+  private static final Log LOG = Log.of(CountChange.class);
 
   /** With the largest checkpoints, a request or a response has 0.8 MB. */
   private static final int BATCH_MAX = 50;

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.coordinator.internal.partitions;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.coordinator.internal.partitions.Assignment.Share;
 import io.cornerstone.recipes.internal.layout.PartitionKeys.Member;
 import io.cornerstone.recipes.internal.plumbing.Once;
@@ -10,8 +11,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Removes a member that does not claim its free partitions. A dead member would otherwise leave
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * the rebalancing ends. All methods run in the steps of a {@link PartitionMember}.
  */
 final class Evictions {
-  private static final Logger LOG = LoggerFactory.getLogger(Evictions.class);
+  private static final Log LOG = Log.of(Evictions.class);
 
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 

@@ -7,6 +7,8 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.CoordinatedQueue.Handler;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.internal.contention.HeldWork;
@@ -33,8 +35,6 @@ import io.cornerstone.recipes.queue.internal.QueueAccess;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles the items of a queue one by one on the calling thread, for the owner of a partition. An
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * @param <T> the type of the payloads
  */
 public final class InOrderConsumer<T> {
-  private static final Logger LOG = LoggerFactory.getLogger(InOrderConsumer.class);
+  private static final Log LOG = Log.of(InOrderConsumer.class);
 
   private final Context context;
   private final String name;
@@ -57,7 +57,7 @@ public final class InOrderConsumer<T> {
     if (!options.visibilityTimeout().isZero()) {
       throw new IllegalStateException(
           "handleInOrder keeps an item of %s taken through all its attempts; look the queue up without withVisibilityTimeout, and use withTimeout to limit an attempt"
-              .formatted(name));
+              .formatted(Printable.of(name)));
     }
     this.context = context;
     this.name = name;
@@ -71,7 +71,7 @@ public final class InOrderConsumer<T> {
     if (!HeldWork.isOnThisThread()) {
       throw new IllegalStateException(
           "handleInOrder needs to be the only consumer of %s; call it in the task of partitions or lead"
-              .formatted(name));
+              .formatted(Printable.of(name)));
     }
     WorkerTakes takes = new WorkerTakes(attempts, true);
     WorkQueue<T> queue = new WorkQueue<>(context.sessions(), name, codec, options);
@@ -186,7 +186,8 @@ public final class InOrderConsumer<T> {
     }
     if (end instanceof WorkEnd.CutOff cutOff) {
       InterruptedException stopped =
-          new InterruptedException("the handler was cut off; its item returns to " + name);
+          new InterruptedException(
+              "the handler was cut off; its item returns to " + Printable.of(name));
       cutOff.thrown().ifPresent(stopped::initCause);
       throw stopped;
     }

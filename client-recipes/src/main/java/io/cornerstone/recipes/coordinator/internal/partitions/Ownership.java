@@ -2,6 +2,7 @@ package io.cornerstone.recipes.coordinator.internal.partitions;
 
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.coordinator.internal.partitions.Assignment.Share;
@@ -22,8 +23,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The partitions of one session. It gives up those beyond its share, and claims those that are due,
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * needs nothing else, so a wrong or outdated plan can only cause further moves.
  */
 final class Ownership {
-  private static final Logger LOG = LoggerFactory.getLogger(Ownership.class);
+  private static final Log LOG = Log.of(Ownership.class);
 
   private static final Duration REFUSAL_PAUSE = Duration.ofSeconds(5);
 

@@ -8,6 +8,8 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.partitions.Assignment.Share;
 import io.cornerstone.recipes.internal.contention.KeptKey;
@@ -30,8 +32,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One instance among those that share the partitions of a name. It keeps its member key, follows
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * every key that the session will ever have.
  */
 public final class PartitionMember {
-  private static final Logger LOG = LoggerFactory.getLogger(PartitionMember.class);
+  private static final Log LOG = Log.of(PartitionMember.class);
 
   private final Context context;
   private final PartitionStore store;
@@ -123,7 +123,7 @@ public final class PartitionMember {
           if (before != null && !before.isClosed) {
             throw new IllegalStateException(
                 "this coordinator already takes part in the partitions %s; call partitions once, and keep the result"
-                    .formatted(name));
+                    .formatted(Printable.of(name)));
           }
           predecessorLeft = before == null ? predecessorLeft : before.left;
           return this;

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.coordinator.internal.partitions;
 
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.Lifecycle;
 import io.cornerstone.recipes.internal.context.LogContext;
@@ -17,8 +18,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the code of the user for each partition that this instance owns, and again when it has ended
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * starts at 1 s again after a run that has not failed, or has lasted longer than the longest pause.
  */
 public final class PartitionWork {
-  private static final Logger LOG = LoggerFactory.getLogger(PartitionWork.class);
+  private static final Log LOG = Log.of(PartitionWork.class);
 
   /**
    * The shortest pause between two runs. It keeps a task that ends at once from running in a tight

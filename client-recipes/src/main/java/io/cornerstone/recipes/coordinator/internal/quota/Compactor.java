@@ -12,6 +12,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -22,8 +23,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Compacts the history of the cluster that is older than a span of time.
@@ -44,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * starts only when the last one has ended, and its stages follow one another.
  */
 public final class Compactor implements Registration {
-  private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
+  private static final Log LOG = Log.of(Compactor.class);
 
   /** More rounds would keep the history closer to the span. Each costs every instance a read. */
   private static final int ROUNDS_PER_SPAN = 10;

@@ -6,6 +6,7 @@ import io.cornerstone.client.maintenance.StatusResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.time.Duration;
 import java.util.List;
@@ -13,15 +14,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs a {@link QuotaWarning} in the application. It has no timer: only a coordinator that is in
  * use asks, in the background. Thread-safe.
  */
 public final class QuotaCheck {
-  private static final Logger LOG = LoggerFactory.getLogger(QuotaCheck.class);
+  private static final Log LOG = Log.of(QuotaCheck.class);
 
   private static final Duration INTERVAL = Duration.ofMinutes(10);
   private static final Duration INTERVAL_AFTER_WARNING = Duration.ofHours(1);

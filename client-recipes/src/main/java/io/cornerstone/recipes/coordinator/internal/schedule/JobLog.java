@@ -1,17 +1,16 @@
 package io.cornerstone.recipes.coordinator.internal.schedule;
 
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobState.Position;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs when a job runs next, and why it does not run. Only the steps of the scheduler may call it.
  */
 final class JobLog {
-  private static final Logger LOG = LoggerFactory.getLogger(JobLog.class);
+  private static final Log LOG = Log.of(JobLog.class);
 
   private final String name;
   private final String application;

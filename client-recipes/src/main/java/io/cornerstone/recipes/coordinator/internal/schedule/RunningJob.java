@@ -10,6 +10,8 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.JobOptions;
@@ -33,8 +35,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One attempt of a job that this instance has claimed. It runs the work under the hold, records the
@@ -59,7 +59,7 @@ import org.slf4j.LoggerFactory;
  * hold, so work that has ended during an outage is not repeated unless another instance is faster.
  */
 final class RunningJob implements JobRun {
-  private static final Logger LOG = LoggerFactory.getLogger(RunningJob.class);
+  private static final Log LOG = Log.of(RunningJob.class);
   private static final String LOST = "the instance has lost its session or its hold on the job";
   private static final String SHUT_DOWN = "the instance was shut down, or has closed the job";
 
@@ -486,7 +486,7 @@ final class RunningJob implements JobRun {
   public void complete(Op... ops) throws InterruptedException {
     if (isComplete) {
       throw new IllegalStateException(
-          "this run of the job " + keys.name() + " is complete already");
+          "this run of the job " + Printable.of(keys.name()) + " is complete already");
     }
     // The work may have stopped half-way, also if only a lock inside the run has stopped it.
     if (task.wasInterrupted() || Execution.isStoppedHere() || !hold.isHeld()) {

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.coordinator.internal.schedule;
 
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.coordinator.internal.cron.Cron;
 import java.time.DateTimeException;
@@ -98,11 +99,11 @@ public final class ScheduleText {
    */
   public static Schedule parse(String text) {
     String problem = "this instance cannot read the schedule " + text;
-    Form form = formOf(text).orElseThrow(() -> new IllegalArgumentException(problem));
+    Form form = formOf(text).orElseThrow(() -> new IllegalArgumentException(Printable.of(problem)));
     try {
       return form.schedule();
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(problem, e);
+      throw new IllegalArgumentException(Printable.of(problem), e);
     }
   }
 

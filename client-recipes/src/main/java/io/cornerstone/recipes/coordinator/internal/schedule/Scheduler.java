@@ -12,6 +12,8 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRun;
@@ -41,8 +43,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The scheduled jobs of one coordinator. They share one watch, one timer for due times, one pool of
@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
  * periodic tick repairs what an error may have broken off, and updates the meters.
  */
 public final class Scheduler {
-  private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+  private static final Log LOG = Log.of(Scheduler.class);
 
   /**
    * Due times have a timer of their own, so this interval bounds only the delay of a repair and the
@@ -172,7 +172,9 @@ public final class Scheduler {
     if (names.putIfAbsent(name, job) != null) {
       claim.close();
       throw new IllegalStateException(
-          "the job " + name + " is scheduled twice; give one another name, or close the first");
+          "the job "
+              + Printable.of(name)
+              + " is scheduled twice; give one another name, or close the first");
     }
     steps.execute(() -> start(name, job));
     return context.lifecycle().addWork(() -> stop(name, job, claim), job::runsOnThisThread);

@@ -4,6 +4,7 @@ import static com.google.common.collect.Comparators.max;
 import static io.cornerstone.recipes.coordinator.internal.schedule.DueTimes.isFarAhead;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobState.Position;
 import io.cornerstone.recipes.coordinator.internal.schedule.Planner.Availability;
@@ -12,8 +13,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides which of the stored times of one job this instance believes. Usually it believes all of
@@ -40,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * run twice, but does not stop the job for hours.
  */
 final class TrustedTimes {
-  private static final Logger LOG = LoggerFactory.getLogger(TrustedTimes.class);
+  private static final Log LOG = Log.of(TrustedTimes.class);
 
   /**
    * Each look at the position finds a wrong clock again, so the warning is limited. It is repeated

@@ -7,6 +7,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerState.Item;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
@@ -18,8 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A timer whose item this process has claimed. One transaction ends the delivery: it replaces the
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * the last {@code set} or {@code cancel} wins.
  */
 final class ClaimedTimer {
-  private static final Logger LOG = LoggerFactory.getLogger(ClaimedTimer.class);
+  private static final Log LOG = Log.of(ClaimedTimer.class);
   private static final long POSTPONE_MILLIS_MIN = 1_000;
   private static final long POSTPONE_MILLIS_MAX = 300_000;
 

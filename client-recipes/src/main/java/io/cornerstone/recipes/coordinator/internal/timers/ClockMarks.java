@@ -13,6 +13,7 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.coordinator.internal.schedule.DueTimes;
 import io.cornerstone.recipes.internal.layout.Fields;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
@@ -30,8 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Corrects the due times that an instance has stored while its clock was ahead.
@@ -48,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * its correction without a run; see {@link TimerState#restored}.
  */
 final class ClockMarks implements RangeFollower.Listener, Registration {
-  private static final Logger LOG = LoggerFactory.getLogger(ClockMarks.class);
+  private static final Log LOG = Log.of(ClockMarks.class);
 
   /** While marks exist, they are compared with the clock this often. That needs no request. */
   private static final Duration CHECK_PERIOD = Duration.ofSeconds(10);

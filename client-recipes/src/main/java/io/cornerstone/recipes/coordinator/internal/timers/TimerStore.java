@@ -11,6 +11,8 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.KeyOrder;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
@@ -27,15 +29,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Reads and changes the timers with one name. It needs no session, and keeps nothing. */
 public record TimerStore(Client client, TimerKeys keys) {
   public static final int PAYLOAD_BYTES_MAX = 16 * 1024;
   public static final int PAGE_MAX = 100;
 
-  private static final Logger LOG = LoggerFactory.getLogger(TimerStore.class);
+  private static final Log LOG = Log.of(TimerStore.class);
 
   /** A timer that is set. */
   public record Entry(String key, TimerState state) {}
@@ -176,8 +176,9 @@ public record TimerStore(Client client, TimerKeys keys) {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    "the timer %s was written by a later release, or %s is foreign data"
-                        .formatted(key, stored.key().utf8())));
+                    Printable.of(
+                        "the timer %s was written by a later release, or %s is foreign data"
+                            .formatted(key, stored.key().utf8()))));
   }
 
   /** Reads a page of the timers whose keys have a prefix, in the order of their keys. */

@@ -6,6 +6,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.BackoffPolicy;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.schedule.DueTimes;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
@@ -34,8 +35,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Takes the items of timers from their queue, and runs a handler for those that are due.
@@ -55,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * another failure it is delayed for a back-off. {@link ClaimedTimer} stores these outcomes.
  */
 public final class TimerWorker {
-  private static final Logger LOG = LoggerFactory.getLogger(TimerWorker.class);
+  private static final Log LOG = Log.of(TimerWorker.class);
 
   /** The queue itself must make no dead letters. This worker stores them in the timer's state. */
   private static final QueueOptions ENDLESS = QueueOptions.DEFAULT.withDeliveriesMax(0);
