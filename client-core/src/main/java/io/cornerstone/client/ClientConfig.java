@@ -138,11 +138,11 @@ public final class ClientConfig {
   }
 
   /**
-   * Reads a configuration from a file in UTF-8 or UTF-16: YAML if its name ends with {@code .yaml}
-   * or {@code .yml}, otherwise properties, which may also be in Latin-1. For these endings in upper
-   * case and for {@code .json}, the first line tells whether the file has properties. The names are
-   * those of {@link #fromProperties}; in YAML, {@code endpoints} may be a list. YAML needs the
-   * library {@code org.snakeyaml:snakeyaml-engine}, an optional dependency.
+   * Reads a configuration from a file in UTF-8: YAML if its name ends with {@code .yaml} or {@code
+   * .yml}, otherwise properties. For these endings in upper case and for {@code .json}, the first
+   * line tells whether the file has properties. The names are those of {@link #fromProperties}; in
+   * YAML, {@code endpoints} may be a list. YAML needs the library {@code
+   * org.snakeyaml:snakeyaml-engine}, an optional dependency.
    *
    * <p>Blocks while it reads the file.
    *

@@ -1,11 +1,8 @@
 package io.cornerstone.client;
 
-import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,9 +22,7 @@ class EmptyConfigFileTest {
       strings = {"", " \r\n\n", "\uFEFF", "# endpoints: a:1\n", "\uFEFF# a\n\n", "key-prefix:\n"})
   void aFileWithoutSettingsMeansTheDefaultsAndAWarning(String text) throws IOException {
     for (String name : List.of("a.properties", "a.yml", "a.YAML", "a.json")) {
-      for (Charset charset : List.of(UTF_8, UTF_16LE)) {
-        assertWarns(Files.write(directory.resolve(name), text.getBytes(charset)));
-      }
+      assertWarns(Files.writeString(directory.resolve(name), text));
     }
   }
 

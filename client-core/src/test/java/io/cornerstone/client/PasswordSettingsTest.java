@@ -1,6 +1,5 @@
 package io.cornerstone.client;
 
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,8 +29,6 @@ class PasswordSettingsTest {
   void lineBreaksAndAByteOrderMarkAreNoPartOfThePassword(String form) throws IOException {
     String text = form.replace("#", PASSWORD);
     Files.writeString(file, text);
-    assertThat(config().credentials()).contains(new Credentials("anna", PASSWORD));
-    Files.writeString(file, text, UTF_16LE);
     assertThat(config().credentials()).contains(new Credentials("anna", PASSWORD));
   }
 

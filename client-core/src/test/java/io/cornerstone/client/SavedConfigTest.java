@@ -1,6 +1,5 @@
 package io.cornerstone.client;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,25 +33,26 @@ class SavedConfigTest {
     return ClientConfig.fromFile(Files.write(directory.resolve(name), bytes));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void readsUnicodeWithAndWithoutAMark(String charset) throws IOException {
+  @Test
+  void readsUtf8WithAndWithoutAMark() throws IOException {
     for (String name : List.of("a.properties", "a.yml", "a.YAML")) {
       for (String mark : List.of("", "\uFEFF")) {
         String text = mark + "endpoints: a:1\r\nuser: jürgen\r\n";
-        ClientConfig config = read(name, text.getBytes(Charset.forName(charset)));
+        ClientConfig config = read(name, text);
         assertThat(config.endpoints()).containsExactly("a:1");
         assertThat(config.credentials()).contains(new Credentials("jürgen", ""));
       }
     }
   }
 
-  @Test
-  void onlyPropertiesMayBeLatin1() throws IOException {
-    byte[] text = "endpoints: a:1\nuser: jürgen\n".getBytes(ISO_8859_1);
-    assertThat(read("a.properties", text).credentials()).contains(new Credentials("jürgen", ""));
-    assertThatThrownBy(() -> read("a.yml", text))
-        .hasMessageContaining("a.yml is not UTF-8 (line 2)");
+  @ParameterizedTest
+  @ValueSource(strings = {"ISO-8859-1", "UTF-16", "UTF-16LE"})
+  void refusesOtherEncodings(String charset) {
+    byte[] text = "endpoints: a:1\nuser: jürgen\n".getBytes(Charset.forName(charset));
+    for (String name : List.of("a.properties", "a.yml", "a.json")) {
+      assertThatThrownBy(() -> read(name, text))
+          .hasMessageEndingWith(name + " is not UTF-8: save it as UTF-8");
+    }
   }
 
   @Test

@@ -189,10 +189,7 @@ class TypedInputIT {
         "ver(\"none\") = \"0\"\n\nput r yes"
       })
   void runsATransactionAsEditorsSaveIt(String text) {
-    for (Charset charset : List.of(UTF_8, UTF_16LE)) {
-      assertThat(ctl(Map.of(), text.getBytes(charset), "--endpoints=" + plain, "txn"))
-          .isEqualTo("0 SUCCESS\n\nOK\n");
-    }
+    assertThat(ctl(text, "--endpoints=" + plain, "txn")).isEqualTo("0 SUCCESS\n\nOK\n");
   }
 
   @Test
@@ -201,8 +198,10 @@ class TypedInputIT {
     assertThat(ctl("ver(\"a\") = \"0\"\n", at, "txn")).isEqualTo("3 Error: EOF\n");
     assertThat(ctl("\nput never 1\n", at, "txn", "-i")).endsWith("Error: EOF\n");
     assertThat(ctl("\nput never\nput b 1\n", at, "txn")).startsWith("128 Error: put");
-    assertThat(ctl(Map.of(), "\nput never ü\n\n\n".getBytes(ISO_8859_1), at, "txn"))
-        .isEqualTo("3 Error: the input is not UTF-8\n");
+    for (Charset charset : List.of(ISO_8859_1, UTF_16LE)) {
+      assertThat(ctl(Map.of(), "\nput never ü\n\n\n".getBytes(charset), at, "txn"))
+          .isEqualTo("3 Error: the input is not UTF-8: save it as UTF-8\n");
+    }
     assertThat(ctl("", at, "get", "never")).isEqualTo("0 ");
   }
 

@@ -1,7 +1,6 @@
 package io.cornerstone.cli.settings;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -68,7 +67,6 @@ class SavedConfigFileTest {
       })
   void readsMergeKeysTabsAndMarks(String text) throws IOException {
     assertThat(read(text).get(MemberFlags.NAME)).isEqualTo("one");
-    assertThat(read(text.getBytes(UTF_16LE)).get(MemberFlags.NAME)).isEqualTo("one");
   }
 
   @Test
@@ -88,7 +86,7 @@ class SavedConfigFileTest {
   void latin1IsReportedWithTheFile() {
     assertThatThrownBy(() -> read("name: one\n# größe\n".getBytes(ISO_8859_1)))
         .isInstanceOf(BadUsageException.class)
-        .hasMessageContaining("etcd.yml is not UTF-8 (line 2)");
+        .hasMessageContaining("etcd.yml is not UTF-8: save it as UTF-8");
   }
 
   @ParameterizedTest

@@ -1,5 +1,7 @@
 package io.cornerstone.internal.input;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -17,8 +19,15 @@ final class PemBlocks {
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----");
 
-  /** A certificate that is commented out must not be trusted. */
-  private static final Pattern COMMENT = Pattern.compile("(?m)^[ \\t]*(#|;|//)\\h*-----.*$");
+  /** The byte order mark of UTF-8, read as Latin-1. */
+  private static final Pattern MARK = Pattern.compile("\\A(?:\\xef\\xbb\\xbf)++");
+
+  /**
+   * A certificate that is commented out must not be trusted. The bytes outside ASCII stand for
+   * other spaces, such as a no-break space in UTF-8.
+   */
+  private static final Pattern COMMENT =
+      Pattern.compile("(?m)^[ \\t]*(#|;|//)[ \\t\\x80-\\xff]*-----.*$");
 
   /** The first or last line of a block that is not a key, possibly cut off. */
   private static final Pattern BOUNDARY = Pattern.compile("-----(BEGIN|END)(?![A-Z0-9 ]*KEY-)");
@@ -30,7 +39,9 @@ final class PemBlocks {
   private PemBlocks(Path file, byte[] bytes) {
     this.file = file;
     this.bytes = bytes;
-    this.text = COMMENT.matcher(TextFile.decodeOrLatin1(file, bytes)).replaceAll("");
+    // PEM itself is ASCII, and Latin-1 accepts any bytes: those of comments, and DER.
+    final String whole = MARK.matcher(new String(bytes, ISO_8859_1)).replaceFirst("");
+    this.text = COMMENT.matcher(whole).replaceAll("");
   }
 
   static PemBlocks read(Path file) throws IOException {
@@ -84,6 +95,8 @@ final class PemBlocks {
   String hint() {
     if (text.isBlank()) {
       return ": the file is empty";
+    } else if (text.contains("-\0-\0B\0E\0G\0I\0N")) {
+      return ": save it as UTF-8";
     } else if (!text.contains("-----BEGIN ")) {
       return ": the file is not PEM (convert a PKCS #12, JKS or DER file with openssl or keytool)";
     } else if (text.contains("ENCRYPTED")) {

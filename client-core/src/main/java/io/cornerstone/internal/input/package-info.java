@@ -5,8 +5,8 @@
  * <h2>The readers</h2>
  *
  * <ul>
- *   <li>{@code TextFile}, {@code Typed}, {@code FileNames}: text in UTF-8 or UTF-16, values with
- *       spaces and quotes around them, paths without a locale.
+ *   <li>{@code TextFile}, {@code Typed}, {@code FileNames}: text in UTF-8, values with spaces and
+ *       quotes around them, paths without a locale.
  *   <li>{@code PemFile}, {@code TlsManagers}, {@code Reloaded}: certificates, keys and revocation
  *       lists, and again when their files change.
  *   <li>{@code Endpoints}, {@code HostChannels}, {@code HostLookups}: lists of endpoints; host

@@ -1,12 +1,18 @@
 package io.cornerstone.internal.input;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,12 +22,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TextFileTest {
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void readsTheLinesOfAStream(String charset) throws IOException {
-    for (String mark : List.of("", "\uFEFF")) {
-      byte[] bytes = (mark + "\nü😀\r\nlast").getBytes(Charset.forName(charset));
-      assertThat(TextFile.lines(new ByteArrayInputStream(bytes)).lines())
-          .containsExactly("", "ü😀", "last");
+  @ValueSource(strings = {"", "\uFEFF"})
+  void readsTheLinesOfAStream(String mark) throws IOException {
+    byte[] bytes = (mark + "\nü😀\r\nlast").getBytes(UTF_8);
+    assertThat(TextFile.lines(new ByteArrayInputStream(bytes)).lines())
+        .containsExactly("", "ü😀", "last");
+  }
+
+  @Test
+  void refusesOtherEncodingsAndNul(@TempDir Path directory) throws IOException {
+    for (byte[] bytes :
+        List.of(
+            "pw".getBytes(UTF_16),
+            "pw".getBytes(UTF_16LE),
+            "pw".getBytes(UTF_16BE),
+            "pü".getBytes(ISO_8859_1),
+            "pw\0".getBytes(UTF_8))) {
+      Path file = Files.write(directory.resolve("password"), bytes);
+      assertThatThrownBy(() -> TextFile.read(file))
+          .hasMessage(file + " is not UTF-8: save it as UTF-8");
+      assertThatThrownBy(() -> TextFile.lines(new ByteArrayInputStream(bytes)).readLine())
+          .isInstanceOf(CharacterCodingException.class);
     }
   }
 

@@ -1,6 +1,5 @@
 package io.cornerstone.it.access;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -41,7 +40,7 @@ class SharedSecretIT {
 
   @Test
   void onlyHoldersOfTheSecretAreServed() throws Exception {
-    Path file = Files.writeString(directory.resolve("secret"), SECRET + "\r\n", UTF_16);
+    Path file = Files.writeString(directory.resolve("secret"), "\uFEFF" + SECRET + "\r\n");
     try (EmbeddedServer server = start()) {
       server.ready().join();
       String endpoint = server.clientUrls().get(0).getAuthority();

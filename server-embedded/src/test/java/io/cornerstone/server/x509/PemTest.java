@@ -127,12 +127,30 @@ class PemTest {
     for (byte[] bytes :
         List.of(
             ("\uFEFF" + both).getBytes(StandardCharsets.UTF_8),
-            ("\uFEFF" + both.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_16LE),
+            ("\uFEFF" + both.replace("\n", "\r\n")).getBytes(StandardCharsets.UTF_8),
             ("# für alle\n" + both.indent(4)).getBytes(StandardCharsets.ISO_8859_1),
             both.replace("\n", "\\n").getBytes(StandardCharsets.UTF_8))) {
       Path file = Files.write(directory.resolve("both"), bytes);
       assertThat(PemFile.keyEntry(file, file).getCertificateChain())
           .containsExactly(entry.getCertificate());
+    }
+  }
+
+  @Test
+  void refusesUtf16WithTheRemedy() throws Exception {
+    String both = Pem.text(entry.getCertificate()) + Pem.text(entry.getPrivateKey());
+    Path file = Files.writeString(directory.resolve("both"), both, StandardCharsets.UTF_16);
+    String remedy = file + ": save it as UTF-8";
+    assertThatThrownBy(() -> PemFile.certificates(file)).hasMessageEndingWith(remedy);
+    assertThatThrownBy(() -> PemFile.privateKey(file)).hasMessageEndingWith(remedy);
+  }
+
+  @Test
+  void aCommentHidesABlockAfterAMarkAndBeforeAnySpace() throws Exception {
+    String block = Pem.text(entry.getCertificate());
+    for (String comment : List.of("\uFEFF# ", "#\u00A0", "#\u3000")) {
+      Path file = Files.writeString(directory.resolve("ca"), comment + block + block);
+      assertThat(PemFile.certificates(file)).hasSize(1);
     }
   }
 

@@ -1,15 +1,11 @@
 package io.cornerstone.spring.config;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.spring.internal.SetupException;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,21 +31,22 @@ final class Values {
   /**
    * The sources of a layer that has keys. Later ones override earlier ones.
    *
-   * @throws SetupException if a document is malformed
+   * @throws SetupException if a value is not UTF-8, or a document is malformed
    */
   static List<EnumerablePropertySource<?>> sources(
       String name, Layer layer, List<KeyValue> keys, Predicate<Profiles> isActive) {
     if (layer.format() == Layer.Format.KEYS || layer.format() == Layer.Format.KEY) {
       Map<String, Object> properties = new LinkedHashMap<>();
       for (KeyValue kv : keys) {
-        properties.put(layer.propertyName(kv.key().utf8()), singleValue(kv.value()));
+        properties.put(layer.propertyName(kv.key().utf8()), singleValue(kv));
       }
       properties.remove("");
       return List.of(new MapPropertySource(name, properties));
     }
+    String text = text(keys.get(0));
     try {
       List<EnumerablePropertySource<?>> active = new ArrayList<>();
-      for (PropertySource<?> document : parse(name, layer.format(), text(keys.get(0).value()))) {
+      for (PropertySource<?> document : parse(name, layer.format(), text)) {
         if (isActive(document, isActive)) {
           active.add(checked((EnumerablePropertySource<?>) document));
         }
@@ -63,33 +60,21 @@ final class Values {
   }
 
   /** Shells and editors end a line with a line break, which is no part of the value. */
-  private static String singleValue(Bytes value) {
-    return text(value).replaceFirst("\\A([^\\r\\n]*)\\R\\z", "$1");
+  private static String singleValue(KeyValue kv) {
+    return text(kv).replaceFirst("\\A([^\\r\\n]*)\\R\\z", "$1");
   }
 
-  /** Decodes UTF-8 and UTF-16, with or without a byte order mark, and else Windows' Latin-1. */
-  static String text(Bytes value) {
-    String head = value.size() < 2 ? "" : value.hex().substring(0, 4);
-    boolean isLittle = head.equals("fffe") || head.endsWith("00");
-    boolean isBig = head.equals("feff") || head.startsWith("00");
-    Charset charset = isLittle ? UTF_16LE : isBig ? UTF_16BE : UTF_8;
+  private static String text(KeyValue kv) {
+    String key = kv.key().utf8();
     try {
-      return charset
-          .newDecoder()
-          .decode(value.asByteBuffer())
-          .toString()
-          .replaceFirst("^\uFEFF+", "");
-    } catch (CharacterCodingException e) {
-      Bytes rest = value.startsWith(Bytes.of("\uFEFF")) ? value.substring(3) : value;
-      return Charset.forName("windows-1252").decode(rest.asByteBuffer()).toString();
+      return TextFile.decode("The value of " + key, kv.value().asByteBuffer());
+    } catch (TextFile.EncodingException e) {
+      throw new SetupException(String.valueOf(e.getMessage()), "Correct the value of " + key + ".");
     }
   }
 
   private static List<PropertySource<?>> parse(String name, Layer.Format format, String text)
       throws IOException {
-    if (text.indexOf('\0') >= 0) {
-      throw new IOException("it is not text in UTF-8, UTF-16 or Latin-1");
-    }
     String lines = text.replace("\r\n", "\n").replace('\r', '\n');
     if (lines.stripLeading().startsWith("{")) {
       lines = lines.replaceAll("(?m)^[ \\t]+", " "); // JSON may be indented with tabs, unlike YAML.

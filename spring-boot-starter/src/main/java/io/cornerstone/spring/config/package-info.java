@@ -3,11 +3,11 @@
  *
  * <h2>Values</h2>
  *
- * <p>Values are UTF-8, UTF-16 or Latin-1, with or without a byte order mark, and with any line
- * ends. A value of one line loses its final line break. Documents can have several parts with
- * {@code spring.config.activate.on-profile}. They cannot activate profiles or import further
- * locations. With {@code spring-cloud-context}, values that begin with {@code {cipher}} are
- * decrypted as those of files are, by {@code encrypt.*}.
+ * <p>Values are UTF-8 without NUL, with or without a byte order mark, and with any line ends. A
+ * value of one line loses its final line break. Documents can have several parts with {@code
+ * spring.config.activate.on-profile}. They cannot activate profiles or import further locations.
+ * With {@code spring-cloud-context}, values that begin with {@code {cipher}} are decrypted as those
+ * of files are, by {@code encrypt.*}.
  *
  * <h2>The start</h2>
  *

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
+import io.cornerstone.spring.internal.SetupException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,17 +33,14 @@ class ValuesTest {
     List<byte[]> forms = new ArrayList<>();
     for (String lines :
         List.of(text, text.strip(), text.replace("\n", "\r\n"), text.replace("\n", "\r"))) {
-      forms.add(lines.getBytes(ISO_8859_1));
-      for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
-        forms.add(lines.getBytes(charset));
-        forms.add(("\uFEFF" + lines).getBytes(charset));
-      }
+      forms.add(lines.getBytes(UTF_8));
+      forms.add(("\uFEFF" + lines).getBytes(UTF_8));
     }
     return forms;
   }
 
   @Test
-  void readsEveryEncodingAndLineEnd() {
+  void readsAMarkAndEveryLineEnd() {
     Map.of(
             "a.yaml", "city: Köln\n# Größe\nsize: 2\n",
             "a.json", "{\n\t\"city\": \"Köln\",\n\t\"size\": 2\n}\n",
@@ -56,6 +54,17 @@ class ValuesTest {
             });
     for (byte[] form : asPeopleSaveIt("Köln\n")) {
       assertThat(read("config/city", form).getProperty("city")).isEqualTo("Köln");
+    }
+  }
+
+  @Test
+  void refusesOtherEncodingsAndNamesTheKey() {
+    for (String path : List.of("a.yaml", "a.properties", "config/city")) {
+      for (Charset charset : List.of(ISO_8859_1, UTF_16LE, UTF_16BE)) {
+        assertThatThrownBy(() -> read(path, "city: Köln".getBytes(charset)))
+            .isInstanceOf(SetupException.class)
+            .hasMessageEndingWith(path + " is not UTF-8: save it as UTF-8");
+      }
     }
   }
 
@@ -79,7 +88,7 @@ class ValuesTest {
     assertThatThrownBy(() -> read("a.yaml", "- a\n- b")).hasMessageContaining("not a mapping");
     assertThatThrownBy(() -> read("a.yaml", "a: 1\na: 2")).hasMessageContaining("duplicate key");
     assertThatThrownBy(() -> read("a.properties", "a=1".getBytes(Charset.forName("UTF-32LE"))))
-        .hasMessageContaining("not text");
+        .hasMessageContaining("save it as UTF-8");
     assertThatThrownBy(() -> read("a.yaml", "spring.profiles.active: dev"))
         .hasMessageContaining("has no effect here");
     assertThatThrownBy(() -> read("a[.toml]", "")).hasMessageContaining("unknown format");

@@ -153,7 +153,7 @@ public final class Console {
       }
       return lines.readLine();
     } catch (CharacterCodingException e) {
-      throw new Failure(Failure.BAD_INPUT, "the input is not UTF-8");
+      throw new Failure(Failure.BAD_INPUT, "the input is not UTF-8: save it as UTF-8");
     } catch (IOException e) {
       throw new Failure(Failure.IO, "cannot read the input: " + e.getMessage());
     }

@@ -40,13 +40,12 @@ public final class ConfigFile {
    */
   public static List<Setting> read(Path file) {
     try {
-      byte[] bytes = TextFile.limitedBytes(file);
-      String text = TextFile.decodeOrLatin1(file, bytes);
+      String text = TextFile.read(file);
       if (JSON_NAME.matcher(file.toString()).matches()) {
         refuseComments(text.lines().toList());
       }
       if (isYaml(file.toString(), text)) {
-        return yaml(file, TextFile.decode(file, bytes));
+        return yaml(file, text);
       }
       List<Setting> settings = properties(text);
       settings.forEach(setting -> warnOfQuotedPassword(file, setting));
