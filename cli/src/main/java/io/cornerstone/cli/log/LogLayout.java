@@ -1,9 +1,9 @@
 package io.cornerstone.cli.log;
 
+import com.google.common.base.Throwables;
 import com.google.gson.stream.JsonWriter;
 import io.cornerstone.internal.text.Printable;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -46,7 +46,7 @@ final class LogLayout {
       final Throwable failure = line.failure();
       if (failure != null) {
         json.name("error").value(failure.toString());
-        json.name("stacktrace").value(trace(failure));
+        json.name("stacktrace").value(Throwables.getStackTraceAsString(failure));
       }
       json.endObject();
     }
@@ -67,7 +67,7 @@ final class LogLayout {
     }
     text.append('\n');
     final Throwable failure = line.failure();
-    return failure == null ? text.toString() : text + trace(failure);
+    return failure == null ? text.toString() : text + Throwables.getStackTraceAsString(failure);
   }
 
   private static JsonWriter writer(StringWriter text) {
@@ -105,11 +105,5 @@ final class LogLayout {
 
   private static String time(LogLine line) {
     return TIME.format(Instant.ofEpochMilli(line.wallMillis()));
-  }
-
-  private static String trace(Throwable failure) {
-    final StringWriter text = new StringWriter();
-    failure.printStackTrace(new PrintWriter(text, true));
-    return text.toString();
   }
 }

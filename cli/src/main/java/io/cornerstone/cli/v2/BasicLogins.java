@@ -2,6 +2,7 @@ package io.cornerstone.cli.v2;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.hash.Hashing;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.protocol.AuthGrpc;
 import io.cornerstone.protocol.AuthenticateRequest;
@@ -9,10 +10,7 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.http.HttpExtension;
 import io.cornerstone.server.member.MemberApi;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -123,10 +121,6 @@ final class BasicLogins {
   }
 
   private static String hash(byte[] credentials) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(credentials));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return Hashing.sha256().hashBytes(credentials).toString();
   }
 }

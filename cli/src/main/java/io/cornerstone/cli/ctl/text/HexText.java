@@ -1,6 +1,7 @@
 package io.cornerstone.cli.ctl.text;
 
 import io.cornerstone.client.Bytes;
+import java.util.HexFormat;
 
 /** Formats bytes for {@code --hex}. */
 public final class HexText {
@@ -8,10 +9,6 @@ public final class HexText {
 
   /** Returns each byte as {@code \xNN}. */
   public static String of(Bytes bytes) {
-    StringBuilder text = new StringBuilder();
-    for (int i = 0; i < bytes.size(); i++) {
-      text.append("\\x%02x".formatted(bytes.unsignedAt(i)));
-    }
-    return text.toString();
+    return HexFormat.of().withPrefix("\\x").formatHex(bytes.toByteArray());
   }
 }

@@ -1,5 +1,6 @@
 package io.cornerstone.cli.ctl.zookeeper;
 
+import com.google.common.hash.Hashing;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
@@ -7,9 +8,6 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.keys.KeyOrder;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -268,13 +266,6 @@ public final class Import {
   }
 
   private static Bytes hash(Bytes value) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      ByteBuffer bytes = value.asByteBuffer();
-      digest.update(bytes);
-      return Bytes.of(digest.digest());
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("each JVM has SHA-256", e);
-    }
+    return Bytes.of(Hashing.sha256().hashBytes(value.asByteBuffer()).asBytes());
   }
 }
