@@ -124,7 +124,10 @@ public record FlagType<T>(Parser<T> parser, Form form) {
             GoDuration.parse(text)
                 .filter(length -> !length.isNegative())
                 .orElseThrow(
-                    () -> new BadValueException("must be a duration like 1h30m, 5m or 10s")),
+                    () ->
+                        new BadValueException(
+                            "must be a duration like 1h30m, 5m or 10s"
+                                + GoDuration.limitHint(text))),
         Form.NANOSECONDS);
   }
 

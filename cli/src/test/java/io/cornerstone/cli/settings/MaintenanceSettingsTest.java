@@ -62,6 +62,8 @@ class MaintenanceSettingsTest {
         .usingRecursiveComparison()
         .isEqualTo(MaintenanceConfig.DEFAULT.withCorruptionCheckAtStart(true));
     assertBad("must be a duration", "--experimental-corrupt-check-time=-5m");
+    assertBad("at most 292 years", "--experimental-corrupt-check-time=9999999h");
+    assertBad("at most 100 characters", "--auto-compaction-retention=" + "1".repeat(100) + "s");
   }
 
   @Test

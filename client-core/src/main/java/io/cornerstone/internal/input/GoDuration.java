@@ -54,4 +54,12 @@ public final class GoDuration {
     Duration length = Duration.ofNanos(nanos.longValue());
     return Optional.of(text.startsWith("-") ? length.negated() : length);
   }
+
+  /** Names the limit that a refused text exceeds, as the end of a message; empty if none. */
+  public static String limitHint(String text) {
+    if (text.length() > LENGTH_MAX) {
+      return " (at most " + LENGTH_MAX + " characters)";
+    }
+    return WHOLE.matcher(text).matches() && parse(text).isEmpty() ? " (at most 292 years)" : "";
+  }
 }

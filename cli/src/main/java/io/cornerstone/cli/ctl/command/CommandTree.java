@@ -201,6 +201,10 @@ public final class CommandTree {
         .orElseThrow(
             () ->
                 new Failure(
-                    Failure.ERROR, "\"" + text + "\" is not a duration such as 5s or 100ms"));
+                    Failure.ERROR,
+                    "\""
+                        + text
+                        + "\" is not a duration such as 5s or 100ms"
+                        + GoDuration.limitHint(text)));
   }
 }
