@@ -24,13 +24,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -84,7 +85,7 @@ public final class Inspector {
         cursor.isEmpty() ? Optional.empty() : Optional.of(Cursor.decode(cursor));
     Page<RecipeId> ids = new Scan(client, prefix, from, requireLimit(limit), search).run();
     List<String> tooLong = new ArrayList<>();
-    List<Recipe> recipes = readAll(ids.items(), (id, refusal) -> tooLong.add(beginning(id.name())));
+    List<Recipe> recipes = readAll(ids.items(), tooLong);
     return new Page<>(recipes, ids.next(), ids.skipped(), List.copyOf(tooLong));
   }
 
@@ -116,33 +117,45 @@ public final class Inspector {
     return limit;
   }
 
-  /** Those of the recipes that exist and that the user may read. */
-  public List<Recipe> readAll(List<RecipeId> ids) {
-    return readAll(
-        ids,
-        (id, refusal) -> {
-          throw refusal;
-        });
-  }
-
-  private List<Recipe> readAll(List<RecipeId> ids, BiConsumer<RecipeId, EtcdException> ifTooLarge) {
+  /**
+   * Those of the recipes that exist and that the user may read.
+   *
+   * @param tooLong receives the beginning of each name that makes its request too large
+   */
+  List<Recipe> readAll(List<RecipeId> ids, Collection<String> tooLong) {
     List<Recipe> recipes = new ArrayList<>();
     for (int from = 0; from < ids.size(); from += READS_AT_ONCE) {
       List<RecipeId> part = ids.subList(from, Math.min(ids.size(), from + READS_AT_ONCE));
       List<CompletableFuture<Optional<Recipe>>> reads =
           part.stream().map(id -> read(id).exceptionallyCompose(Inspector::emptyIfDenied)).toList();
       for (int i = 0; i < part.size(); i++) {
-        try {
-          await(reads.get(i)).ifPresent(recipes::add);
-        } catch (EtcdException e) {
-          if (!SizeErrors.isRequestTooLarge(e)) {
-            throw e;
-          }
-          ifTooLarge.accept(part.get(i), e);
-        }
+        CompletableFuture<Optional<Recipe>> read = reads.get(i);
+        unlessTooLong(part.get(i), () -> await(read), tooLong).ifPresent(recipes::add);
       }
     }
     return List.copyOf(recipes);
+  }
+
+  private static Optional<Recipe> unlessTooLong(
+      RecipeId id, Supplier<Optional<Recipe>> read, Collection<String> tooLong) {
+    try {
+      return read.get();
+    } catch (EtcdException e) {
+      if (!SizeErrors.isRequestTooLarge(e)) {
+        throw e;
+      }
+      tooLong.add(beginning(id.name()));
+      return Optional.empty();
+    }
+  }
+
+  /** An empty answer would say that no such recipe exists. */
+  private static List<Recipe> refuseIfSkipped(List<Recipe> found, List<String> tooLong) {
+    if (found.isEmpty() && !tooLong.isEmpty()) {
+      throw new IllegalStateException(
+          "the name " + tooLong.get(0) + " is too long for the cluster's limit on a request");
+    }
+    return List.copyOf(found);
   }
 
   private static <T> CompletableFuture<Optional<T>> emptyIfDenied(Throwable failure) {
@@ -188,10 +201,12 @@ public final class Inspector {
   /** The recipes with a name, in detail: none, one, or one of each shape. */
   public List<Recipe> show(String name) {
     List<Recipe> recipes = new ArrayList<>();
+    List<String> tooLong = new ArrayList<>();
     EtcdException denied = null;
     try {
       for (Shape shape : List.of(Shape.LINE, Shape.READ_WRITE, Shape.QUEUE)) {
-        show(new RecipeId(shape, name)).ifPresent(recipes::add);
+        RecipeId id = new RecipeId(shape, name);
+        unlessTooLong(id, () -> show(id), tooLong).ifPresent(recipes::add);
       }
     } catch (EtcdException e) {
       if (!Reads.isDenied(e)) {
@@ -203,19 +218,22 @@ public final class Inspector {
         readAll(
             Stream.of(Shape.TIMED, Shape.TIMERS, Shape.PARTITIONS, Shape.LIMITER, Shape.ONCE)
                 .map(shape -> new RecipeId(shape, name))
-                .toList()));
-    jobs(name).forEach(job -> show(job).ifPresent(recipes::add));
+                .toList(),
+            tooLong));
+    readAll(Jobs.named(name), tooLong).forEach(job -> show(job.id()).ifPresent(recipes::add));
     if (recipes.isEmpty() && denied != null) {
       throw denied;
     }
-    return List.copyOf(recipes);
+    return refuseIfSkipped(recipes, tooLong);
   }
 
   /**
    * The readable jobs with a name. There are several if it can be split into key prefix and name.
    */
   public List<RecipeId> jobs(String name) {
-    return readAll(Jobs.named(Arguments.requireName(name))).stream().map(Recipe::id).toList();
+    List<String> tooLong = new ArrayList<>();
+    List<Recipe> jobs = readAll(Jobs.named(Arguments.requireName(name)), tooLong);
+    return refuseIfSkipped(jobs, tooLong).stream().map(Recipe::id).toList();
   }
 
   /** A recipe in detail, which adds since when it is held, or the history of a job. */
@@ -272,6 +290,11 @@ public final class Inspector {
 
   /** A session with its places under a prefix; empty if it has ended or has none. */
   public Optional<SessionView> session(String prefix, LeaseId lease) {
+    return sessionAsPage(prefix, lease).items().stream().findFirst();
+  }
+
+  /** As {@link #session}, with the names that were left out. */
+  public Page<SessionView> sessionAsPage(String prefix, LeaseId lease) {
     return new Sessions(this, client, prefix).one(lease, RECIPES_PER_SESSION);
   }
 

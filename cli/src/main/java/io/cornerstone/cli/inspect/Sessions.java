@@ -35,6 +35,7 @@ final class Sessions {
   private final Client client;
   private final String prefix;
   private final Map<RecipeId, Optional<Recipe>> known = new HashMap<>();
+  private final Set<String> tooLong = new LinkedHashSet<>();
 
   private @Nullable List<Recipe> listed; // Read when a lease is first refused.
   private boolean isListComplete;
@@ -95,7 +96,7 @@ final class Sessions {
     }
     Optional<String> next =
         done < leases.size() ? Optional.of(leases.get(done - 1).hex()) : Optional.empty();
-    return new Page<>(List.copyOf(views), next, List.of());
+    return new Page<>(List.copyOf(views), next, List.of(), List.copyOf(tooLong));
   }
 
   private List<LeaseId> allLeases() {
@@ -110,8 +111,10 @@ final class Sessions {
                     .toList());
   }
 
-  Optional<SessionView> one(LeaseId lease, int recipesMax) {
-    return view(lease, await(unlessDenied(client.leases().timeToLive(lease, true))), recipesMax);
+  Page<SessionView> one(LeaseId lease, int recipesMax) {
+    Optional<SessionView> view =
+        view(lease, await(unlessDenied(client.leases().timeToLive(lease, true))), recipesMax);
+    return new Page<>(view.stream().toList(), Optional.empty(), List.of(), List.copyOf(tooLong));
   }
 
   private Optional<SessionView> view(
@@ -158,7 +161,9 @@ final class Sessions {
   private List<Recipe> read(List<RecipeId> ids) {
     List<RecipeId> missing = ids.stream().filter(id -> !known.containsKey(id)).toList();
     missing.forEach(id -> known.put(id, Optional.empty()));
-    inspector.readAll(missing).forEach(recipe -> known.put(recipe.id(), Optional.of(recipe)));
+    inspector
+        .readAll(missing, tooLong)
+        .forEach(recipe -> known.put(recipe.id(), Optional.of(recipe)));
     return ids.stream().flatMap(id -> known.getOrDefault(id, Optional.empty()).stream()).toList();
   }
 
@@ -170,6 +175,7 @@ final class Sessions {
         for (int pages = 0; pages < RECIPE_PAGES_MAX && cursor.isPresent(); pages++) {
           Page<Recipe> page = inspector.list(prefix, cursor.get(), Inspector.LIMIT_MAX);
           listed.addAll(page.items());
+          tooLong.addAll(page.tooLong());
           cursor = page.next();
         }
       } catch (EtcdException e) {

@@ -9,6 +9,8 @@ import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ServerConfig;
 import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +45,33 @@ class LongRecipeNameIT {
         assertThat(text.out()).contains("locks/19", "reports").doesNotContain("qqq");
         assertThat(CtlRun.of(list + " -w json").out())
             .contains("reports", "\"tooLong\":[\"" + shortened + "\"]");
+      }
+    }
+  }
+
+  @Test
+  void sessionsAndShowSurviveIt() throws Exception {
+    String name = "q".repeat(100_000);
+    try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT)) {
+      server.ready().join();
+      String endpoint = server.clientUrls().get(0).toString();
+      try (Client client = Client.connect(endpoint);
+          Coordinator coordinator = Coordinator.of(client)) {
+        var unusedHold = coordinator.lock("report").acquire(Duration.ofSeconds(30));
+        coordinator.queue(name, Codec.UTF8).put("item");
+        var unusedItem = coordinator.queue(name, Codec.UTF8).take();
+        String recipes = "--command-timeout=30s --endpoints=" + endpoint + " recipes ";
+
+        for (String command : List.of("sessions", "show report")) {
+          CtlRun run = CtlRun.of(recipes + command);
+          assertThat(run.exitCode()).as(run.err()).isZero();
+          assertThat(run.out()).contains("report").hasSizeLessThan(2_000);
+        }
+        assertThat(CtlRun.of(recipes + "sessions").err()).startsWith("Skipped qqq").hasLineCount(1);
+        assertThat(CtlRun.of(recipes + "show " + name).err())
+            .isEqualTo(
+                "Error: the name %s... is too long for the cluster's limit on a request\n",
+                "q".repeat(60));
       }
     }
   }

@@ -82,6 +82,12 @@ abstract class RecipesCommand extends CtlCommand {
     }
   }
 
+  final void remarkTooLong(Page<?> page) {
+    for (String name : page.tooLong()) {
+      remark("Skipped " + name + ", whose name is too long for the cluster's limit on a request.");
+    }
+  }
+
   final Inspector inspector() {
     return new Inspector(client(), clock);
   }

@@ -53,9 +53,7 @@ class RecipesListCommand extends RecipesCommand {
     if (page.items().stream().anyMatch(recipe -> recipe.kinds().size() > 1)) {
       remark("A kind with ? is a guess: no process in that recipe describes itself.");
     }
-    for (String name : page.tooLong()) {
-      remark("Skipped " + name + ", whose name is too long for the cluster's limit on a request.");
-    }
+    remarkTooLong(page);
     if (!page.skipped().isEmpty()) {
       remark(
           "Long runs of other keys were skipped, the first from %s; --every-key reads them."

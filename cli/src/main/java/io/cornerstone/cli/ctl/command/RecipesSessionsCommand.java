@@ -6,8 +6,6 @@ import io.cornerstone.cli.inspect.Page;
 import io.cornerstone.cli.inspect.RecipeJson;
 import io.cornerstone.cli.inspect.SessionView;
 import java.time.Clock;
-import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,15 +35,13 @@ final class RecipesSessionsCommand extends RecipesCommand {
     Page<SessionView> page =
         id.isEmpty()
             ? paging.collect((cursor, limit) -> inspector().sessions(prefix, cursor, limit))
-            : new Page<>(
-                inspector().session(prefix, Inspector.leaseId(id)).stream().toList(),
-                Optional.empty(),
-                List.of());
+            : inspector().sessionAsPage(prefix, Inspector.leaseId(id));
     print(
         page,
         RecipeJson::of,
         text -> text.sessions(page.items()),
         id.isEmpty() ? "No session takes part in a recipe." : whyNoSession());
+    remarkTooLong(page);
   }
 
   private String whyNoSession() {
