@@ -1,15 +1,14 @@
 package io.cornerstone.recipes.internal.contention;
 
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.layout.Subject;
 import io.cornerstone.recipes.internal.plumbing.Once;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.internal.SessionAccess;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Warns, once for each session, of what the reads of a queue have shown. */
 final class QueueWarnings {
-  private static final Logger LOG = LoggerFactory.getLogger(QueueWarnings.class);
+  private static final Log LOG = Log.of(QueueWarnings.class);
 
   /**
    * The server scans all keys under the name for each request. From this many keys of other data

@@ -2,12 +2,12 @@ package io.cornerstone.recipes.internal.plumbing;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.internal.environment.ListenerCalls;
+import io.cornerstone.internal.text.Log;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
 
 /**
  * Passes the successive values of a state to one listener, on the callback executor, one call at a
@@ -18,7 +18,7 @@ import org.slf4j.Logger;
  */
 public final class Bursts<T> implements Consumer<T> {
   private final Executor callbacks;
-  private final Logger log;
+  private final Log log;
   private final String name;
   private final int valuesMax;
   private final Consumer<List<T>> listener;
@@ -41,7 +41,7 @@ public final class Bursts<T> implements Consumer<T> {
    * @param listener gets at least one value, the oldest first
    */
   public Bursts(
-      Executor callbacks, Logger log, String name, int valuesMax, Consumer<List<T>> listener) {
+      Executor callbacks, Log log, String name, int valuesMax, Consumer<List<T>> listener) {
     this.callbacks = callbacks;
     this.log = log;
     this.name = name;
