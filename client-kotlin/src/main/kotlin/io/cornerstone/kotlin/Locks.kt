@@ -11,7 +11,7 @@ import kotlin.time.toJavaDuration
  * Runs [work] on the calling thread under the lock or the permits, and returns its result. This is
  * [CoordinatedAccess.call] without type arguments. In a coroutine, use [withLockSuspending].
  *
- * @param timeout how long to wait for the lock; positive. It does not limit the work.
+ * @param timeout how long to wait for the lock; zero or more. It does not limit the work.
  * @throws java.util.concurrent.TimeoutException if the lock was not acquired
  * @throws io.cornerstone.recipes.HoldLostException if the lock was lost; the work is interrupted
  */
@@ -51,7 +51,7 @@ public fun CoordinatedAccess.withHoldTimeout(timeout: kotlin.time.Duration): Coo
  *
  * The work runs on the caller's dispatcher, or on `Dispatchers.IO` if the caller is unconfined.
  *
- * @param timeout how long to wait for the lock; positive. It does not limit the work.
+ * @param timeout how long to wait for the lock; zero or more. It does not limit the work.
  * @throws java.util.concurrent.TimeoutException if the lock was not acquired
  * @throws io.cornerstone.recipes.HoldLostException if the lock was lost
  * @throws io.cornerstone.recipes.HoldTimeoutException if a hold timeout has cancelled the work

@@ -67,7 +67,7 @@ public class CoordinatedAccess {
   /**
    * Runs work under the lock or the permits.
    *
-   * @param timeout how long to wait for them; positive. It does not limit the work; {@link
+   * @param timeout how long to wait for them; zero or more. It does not limit the work; {@link
    *     #withHoldTimeout} does. Even with a very short timeout, the call asks the cluster once, and
    *     waits up to a second for that answer.
    * @throws TimeoutException if they were not acquired; the message names a holder

@@ -58,8 +58,8 @@ public final class CoordinatedBarrier {
   }
 
   /**
-   * Waits until the barrier is not raised, also across outages. The timeout must be positive; below
-   * a second, it is extended until the cluster has answered once.
+   * Waits until the barrier is not raised, also across outages. The timeout may be zero; below a
+   * second, it is extended until the cluster has answered once.
    */
   public void await(Duration timeout) throws InterruptedException, TimeoutException {
     Deadline deadline = context.deadline(timeout);

@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * One member of a {@link DoubleBarrier} of a {@link Coordinator}. It enters and leaves once per
  * round. A member that loses its session after the entry counts as having left, and gets {@link
  * HoldLostException} when it leaves. Entering and leaving take several requests, so a timeout below
- * a second counts as one second. It must be positive.
+ * a second counts as one second, and so does zero.
  *
  * <pre>{@code
  * CoordinatedDoubleBarrier step = coordinator.doubleBarrier("barriers/step", 3);

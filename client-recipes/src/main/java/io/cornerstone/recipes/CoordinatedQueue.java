@@ -178,8 +178,8 @@ public final class CoordinatedQueue<T> {
   /**
    * As {@link #take}, but withdraws the request after a limited time.
    *
-   * @param timeout positive; below a second, it is extended until the cluster has answered once, up
-   *     to a second
+   * @param timeout zero or more; below a second, it is extended until the cluster has answered
+   *     once, up to a second
    * @return empty if no item was taken in time, also because the cluster was unreachable
    */
   public Optional<Delivery<T>> poll(Duration timeout) throws InterruptedException {

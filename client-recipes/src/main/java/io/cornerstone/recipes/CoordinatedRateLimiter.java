@@ -89,7 +89,7 @@ public final class CoordinatedRateLimiter {
    *     extended, up to a second, while the cluster has not answered.
    */
   public boolean tryAcquire(int permits, Duration timeout) throws InterruptedException {
-    Arguments.requireNotNegative(timeout, "timeout");
+    Arguments.requireWait(timeout);
     Deadline deadline = Deadline.after(timeout, context.client());
     try {
       return context.waits().await(request(permits, deadline), deadline.withAttempt());

@@ -317,8 +317,8 @@ public final class Coordinator implements AutoCloseable {
   /**
    * As {@link #once(String, CoordinatedHold.Work)}, but waits for a limited time.
    *
-   * @param timeout how long to wait for the cluster and for another caller; positive. It does not
-   *     limit the work. A timeout below a second is extended until the cluster has answered.
+   * @param timeout how long to wait for the cluster and for another caller; zero or more. It does
+   *     not limit the work. A timeout below a second is extended until the cluster has answered.
    * @throws TimeoutException if the work is not known to be complete, and this call has not run it
    */
   @CanIgnoreReturnValue

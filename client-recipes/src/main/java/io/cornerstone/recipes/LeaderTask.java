@@ -93,7 +93,7 @@ public final class LeaderTask implements AutoCloseable {
    * has returned. The leadership can end again at any time, so do the leader's work in the listener
    * or the task, and not after this call.
    *
-   * @param timeout positive
+   * @param timeout zero or more
    * @throws TimeoutException if the time is over; the message names the leader. The instance goes
    *     on campaigning.
    * @throws IllegalStateException if this object or the coordinator is closed, also during the wait

@@ -89,7 +89,7 @@ public @interface UnderLock {
 
   /**
    * How long a call waits for the lock before it throws {@link LockTimeoutException}, such as
-   * {@code 500ms}; may be a property.
+   * {@code 500ms}; may be a property. With {@code 0s}, the call asks for the lock once.
    */
   String timeout() default "10s";
 

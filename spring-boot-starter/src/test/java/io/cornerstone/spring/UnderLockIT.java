@@ -60,6 +60,9 @@ class UnderLockIT {
     @UnderLock(value = "report", timeout = "50ms")
     public void report() {}
 
+    @UnderLock(value = "report", timeout = "0s")
+    public void reportAtOnce() {}
+
     @UnderLock("report")
     public void reportPatiently() {}
 
@@ -158,6 +161,8 @@ class UnderLockIT {
                           assertThatThrownBy(accounts::report)
                               .isInstanceOf(LockTimeoutException.class)
                               .hasMessageContaining("report");
+                          assertThatThrownBy(accounts::reportAtOnce)
+                              .isInstanceOf(LockTimeoutException.class);
                           assertThat(accounts.tryReport()).isEmpty();
                           Thread.currentThread().interrupt();
                           assertThatThrownBy(accounts::reportPatiently)

@@ -112,6 +112,11 @@ class WrongAnnotationsIT {
     public void run() {}
   }
 
+  static class NegativeTimeout {
+    @UnderLock(value = "a", timeout = "-1s")
+    public void run() {}
+  }
+
   static class TimeoutWithoutUnit {
     @UnderLock(value = "a", timeout = "3")
     public void run() {}
@@ -267,6 +272,7 @@ class WrongAnnotationsIT {
         Arguments.of(HoldTimeoutWithoutUnit.class, "300 has no unit"),
         Arguments.of(BrokenExpression.class, "is invalid"),
         Arguments.of(BrokenTimeout.class, "soon"),
+        Arguments.of(NegativeTimeout.class, "must not be negative"),
         Arguments.of(TimeoutWithoutUnit.class, "3 has no unit"),
         Arguments.of(Unskippable.class, "void or Optional"),
         Arguments.of(MissingProperty.class, "absent"),

@@ -87,7 +87,7 @@ public final class Election {
    * Waits for a limited time; then fails with {@link java.util.concurrent.TimeoutException}, and no
    * longer campaigns.
    *
-   * @throws IllegalArgumentException if the timeout is not positive
+   * @throws IllegalArgumentException if the timeout is negative
    */
   public CompletableFuture<Leadership> campaign(Session session, Bytes value, Duration timeout) {
     return counted(this.<Leadership>candidacy(session, value, LeaderKey::won).acquire(timeout));

@@ -82,7 +82,7 @@ public final class CohortMutex {
    * Waits for the lock for a limited time; then fails with {@link
    * java.util.concurrent.TimeoutException}, and no longer contends.
    *
-   * @throws IllegalArgumentException if the timeout is not positive
+   * @throws IllegalArgumentException if the timeout is negative
    */
   public CompletableFuture<Hold> acquire(Duration timeout) {
     return cohort.acquire(timeout);

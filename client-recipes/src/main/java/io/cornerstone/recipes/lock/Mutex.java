@@ -152,7 +152,7 @@ public final class Mutex {
    * timeout below a second includes one attempt: it is extended, up to a second, until the cluster
    * has answered.
    *
-   * @throws IllegalArgumentException if the timeout is not positive
+   * @throws IllegalArgumentException if the timeout is negative
    */
   public CompletableFuture<Hold> acquire(Duration timeout) {
     return contention.acquire(timeout);
@@ -180,7 +180,7 @@ public final class Mutex {
    * release the lock while the work goes on.
    *
    * @param wait limits only the wait for the lock
-   * @throws IllegalArgumentException if the wait is not positive
+   * @throws IllegalArgumentException if the wait is negative
    */
   public <T extends @Nullable Object> CompletableFuture<T> callAsync(
       Duration wait, Function<? super Hold, ? extends CompletionStage<T>> work) {

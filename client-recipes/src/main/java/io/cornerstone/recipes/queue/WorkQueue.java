@@ -288,11 +288,11 @@ public final class WorkQueue<T> implements AutoCloseable {
    * Takes the next item; waits for a limited time and then fails with {@link TimeoutException}. A
    * timeout below a second is extended, up to a second, until the cluster has answered once.
    *
-   * @throws IllegalArgumentException if the timeout is not positive
+   * @throws IllegalArgumentException if the timeout is negative
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Delivery<T>> take(Duration timeout) {
-    Arguments.requireTimeout(timeout);
+    Arguments.requireWait(timeout);
     beginUse();
     CompletableFuture<Void> foundNone = new ParkingFuture<>();
     CompletableFuture<Delivery<T>> taken = takers.during(open -> open.take(foundNone));

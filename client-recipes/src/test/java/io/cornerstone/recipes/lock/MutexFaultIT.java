@@ -180,7 +180,7 @@ class MutexFaultIT {
   @SuppressWarnings("NullAway") // Callers without a checker can do this.
   void badArgumentsAreRefusedBeforeAnythingIsSent() {
     assertThatThrownBy(() -> mutex.acquire(null)).isInstanceOf(NullPointerException.class);
-    assertThatThrownBy(() -> mutex.acquire(Duration.ZERO))
+    assertThatThrownBy(() -> mutex.acquire(Duration.ofNanos(-1)))
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new Mutex(null, "lock")).isInstanceOf(NullPointerException.class);
     assertThat(tapped.calls).isEmpty();

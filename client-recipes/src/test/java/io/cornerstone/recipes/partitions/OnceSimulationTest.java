@@ -190,7 +190,7 @@ class OnceSimulationTest {
           Duration tiny = Duration.ofNanos(1);
           assertThat(anna.coordinator.once("x", tiny, hold -> anna.sleep(30_000))).isTrue();
           assertThat(bert.coordinator.once("x", tiny, hold -> {})).isFalse();
-          assertThatThrownBy(() -> bert.coordinator.once("x", Duration.ZERO, hold -> {}))
+          assertThatThrownBy(() -> bert.coordinator.once("x", tiny.negated(), hold -> {}))
               .isInstanceOf(IllegalArgumentException.class);
         });
   }

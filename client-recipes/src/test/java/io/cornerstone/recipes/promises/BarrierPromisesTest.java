@@ -185,13 +185,13 @@ class BarrierPromisesTest {
   }
 
   @Test
-  void aTimeoutOfZeroIsRefusedAndTheMemberStaysInside() {
+  void aNegativeTimeoutIsRefusedAndTheMemberStaysInside() {
     Scene.run(
         scene -> {
           var other = step(scene.bert, 1);
           CoordinatedDoubleBarrier member = scene.anna.coordinator.doubleBarrier("d", 2);
           member.enter(Duration.ofNanos(1));
-          assertThatThrownBy(() -> member.leave(Duration.ZERO))
+          assertThatThrownBy(() -> member.leave(Duration.ofNanos(-1)))
               .isInstanceOf(IllegalArgumentException.class);
           scene.pass(2);
           assertThat(other).isNotDone();

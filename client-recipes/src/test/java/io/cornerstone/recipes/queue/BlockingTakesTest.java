@@ -141,9 +141,10 @@ class BlockingTakesTest {
         scene -> {
           queue(scene.anna).put("item");
 
-          assertThat(queue(scene.anna).poll(Duration.ofNanos(1))).isPresent();
+          assertThat(queue(scene.anna).poll(Duration.ZERO)).isPresent();
+          assertThat(queue(scene.anna).poll(Duration.ZERO)).isEmpty();
           assertThatIllegalArgumentException()
-              .isThrownBy(() -> queue(scene.anna).poll(Duration.ZERO));
+              .isThrownBy(() -> queue(scene.anna).poll(Duration.ofNanos(-1)));
         });
   }
 

@@ -173,8 +173,8 @@ public record Context(
     return waits.get(call);
   }
 
-  /** A deadline after a timeout of the user, which must be positive. */
+  /** The deadline of a wait with a timeout of the user, which must not be negative. */
   public Deadline deadline(Duration timeout) {
-    return Deadline.after(Arguments.requireTimeout(timeout), client());
+    return Deadline.after(Arguments.requireWait(timeout), client());
   }
 }

@@ -57,7 +57,7 @@ public final class Acquirer<T> implements Contention<T> {
 
   @Override
   public CompletableFuture<T> acquire(Duration timeout) {
-    Arguments.requireTimeout(timeout);
+    Arguments.requireWait(timeout);
     return contender(held -> held, null).start(timeout);
   }
 

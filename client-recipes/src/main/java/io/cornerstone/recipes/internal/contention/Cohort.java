@@ -103,7 +103,7 @@ public final class Cohort implements Contention<Hold> {
 
   @Override
   public CompletableFuture<Hold> acquire(Duration timeout) {
-    Arguments.requireTimeout(timeout);
+    Arguments.requireWait(timeout);
     Waiter<Hold> waiter = new Waiter<>(hold -> hold);
     CompletableFuture<Hold> result = enqueue(waiter);
     Timeouts.limitWait(

@@ -63,7 +63,7 @@ public final class JointAcquirer implements Contention<Hold> {
 
   @Override
   public CompletableFuture<Hold> acquire(Duration timeout) {
-    Arguments.requireTimeout(timeout);
+    Arguments.requireWait(timeout);
     return new Request<Hold>(hold -> hold, null).start(timeout);
   }
 

@@ -54,9 +54,16 @@ public final class Arguments {
     return TimeLimits.requireAtMost(requirePositive(ttl, parameter), TimeLimits.TTL_MAX, parameter);
   }
 
+  /** For a limit on work, on a call or on closing, which nothing could meet if it were zero. */
   @CanIgnoreReturnValue
   public static Duration requireTimeout(Duration timeout) {
     return requirePositive(timeout, "timeout");
+  }
+
+  /** For the timeout of a wait. Zero is the shortest one, and is returned as it is. */
+  @CanIgnoreReturnValue
+  public static Duration requireWait(Duration timeout) {
+    return requireNotNegative(timeout, "timeout");
   }
 
   @CanIgnoreReturnValue

@@ -1,5 +1,6 @@
 package io.cornerstone.spring.internal.methods;
 
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.work.Lanes;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.spring.internal.DurationUnits;
@@ -67,6 +68,11 @@ record Attributes(Class<? extends Annotation> annotation, Method method, Environ
   static Duration duration(String text) {
     DurationUnits.require(text);
     return DurationStyle.detectAndParse(text.trim());
+  }
+
+  /** The timeout of a wait, which may be zero. */
+  static Duration waitDuration(String text) {
+    return Arguments.requireWait(duration(text));
   }
 
   static Duration positiveDuration(String text) {

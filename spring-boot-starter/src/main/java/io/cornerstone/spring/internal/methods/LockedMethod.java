@@ -39,7 +39,7 @@ final class LockedMethod {
     this.method = method;
     Attributes attributes = new Attributes(UnderLock.class, method, environment);
     this.names = new LockNames(method, annotation, beans, attributes);
-    this.timeout = attributes.read(annotation.timeout(), Attributes::positiveDuration);
+    this.timeout = attributes.read(annotation.timeout(), Attributes::waitDuration);
     this.holdTimeout =
         attributes.read(
             annotation.holdTimeout(),
