@@ -56,8 +56,9 @@ public final class DoubleBarrier {
    *
    * <p>To limit the wait, call {@code orTimeout} on the returned future. When the time is over,
    * this member withdraws, and the future fails, unless the cluster answers that all have entered.
-   * So all members whose sessions live enter, or none. Cancelling the future reverts the entry
-   * without waiting for that answer, so the others may enter without this member.
+   * So all members whose sessions live enter, or none. {@code completeOnTimeout} withdraws in the
+   * same way, but its future does not tell whether this member has entered. Cancelling the future
+   * reverts the entry without waiting for that answer, so the others may enter without this member.
    *
    * @throws IllegalStateException if this object has entered before and has not left
    */

@@ -175,6 +175,29 @@ class BarrierAgreementSimulationTest {
   }
 
   @Test
+  void aDefaultValueOnTimeoutWithdrawsOnlyBeforeTheMark() {
+    Pair.run(
+        pair -> {
+          RareDelays.switchOff(pair.world);
+          DoubleBarrier anna = new DoubleBarrier(sessionOf(pair.anna), "step", 2);
+          pair.world.await(anna.enter().completeOnTimeout(null, 1, SECONDS));
+          assertThatThrownBy(() -> pair.bert.doubleBarrier("step", 2).enter(SECOND))
+              .isInstanceOf(TimeoutException.class);
+          assertThat(anna.leave()).isCompleted();
+          assertThat(pair.keys("step")).isZero();
+
+          var entry = anna.enter().completeOnTimeout(null, 1, SECONDS);
+          completeRoundUnseen(pair);
+          pair.world.advance(SECOND.multipliedBy(2));
+          assertThat(entry).isNotDone();
+          pair.world.heal();
+
+          pair.world.await(entry);
+          assertThatThrownBy(anna::enter).hasMessage("entered already");
+        });
+  }
+
+  @Test
   void theWaitForAWithdrawalEndsWithTheSession() {
     Pair.run(
         pair -> {

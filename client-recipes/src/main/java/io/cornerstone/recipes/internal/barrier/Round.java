@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,14 +80,32 @@ public final class Round {
   private volatile boolean hasKeptKey;
   private Registration sessionEnd = () -> {};
 
-  /** The JDK's timeout would fail the entry although the other members may have entered. */
+  /** Whether the entry has ended with a {@link QuietTimeout}. */
+  private volatile boolean hasTimedOutQuietly;
+
+  /** The JDK's timeouts would end the entry although the other members may count this one. */
   private final class Entered extends ParkingFuture<Void> {
     @Override
     public CompletableFuture<Void> orTimeout(long timeout, TimeUnit unit) {
+      return withdrawAfter(timeout, unit, TimeoutException::new);
+    }
+
+    @Override
+    public CompletableFuture<Void> completeOnTimeout(Void value, long timeout, TimeUnit unit) {
+      return withdrawAfter(timeout, unit, QuietTimeout::new);
+    }
+
+    private CompletableFuture<Void> withdrawAfter(
+        long timeout, TimeUnit unit, Supplier<Throwable> reason) {
       Duration limit = Duration.ofNanos(Math.max(0, unit.toNanos(timeout)));
-      Timeouts.limit(client, this, limit, () -> withdraw(new TimeoutException()));
+      Timeouts.limit(client, this, limit, () -> withdraw(reason.get()));
       return this;
     }
+  }
+
+  /** The reason of a withdrawal after which the future of the entry completes normally. */
+  private static final class QuietTimeout extends TimeoutException {
+    private static final long serialVersionUID = 1L;
   }
 
   public Round(Session session, String name, int members) {
@@ -105,7 +124,7 @@ public final class Round {
   }
 
   public boolean hasFailed() {
-    return entered.isCompletedExceptionally();
+    return hasTimedOutQuietly || entered.isCompletedExceptionally();
   }
 
   /** The revision of the mark of this round. Call it only after the entry has succeeded. */
@@ -272,7 +291,12 @@ public final class Round {
   /** The end of the session also ends the attempts of a request, whose failure is not the cause. */
   private void failEntry(Throwable failure) {
     Throwable cause = session.state().isFinal() ? SessionAccess.get().expired(session) : failure;
-    steps.deliver(() -> entered.completeExceptionally(cause));
+    if (cause instanceof QuietTimeout) {
+      hasTimedOutQuietly = true;
+      steps.deliver(() -> entered.complete(null));
+    } else {
+      steps.deliver(() -> entered.completeExceptionally(cause));
+    }
   }
 
   /** Completes when all have left. Call it once, after an entry that has not failed. */
