@@ -199,7 +199,7 @@ public class CoordinatedAccess {
             run.begin(activity.beginRun(), acquisition.hold());
             T returned = work.call(hold);
             if (returned instanceof CompletionStage<?> stage) {
-              AwaitedStage.await(context.client(), hold, stage);
+              AwaitedStage.await(context.client(), stage);
             }
             return returned;
           }

@@ -11,7 +11,9 @@ import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -117,6 +119,34 @@ class ReturnedStageSimulationTest {
 
           pair.bert.lock("a").run(WAIT, hold -> assertThat(call.stage).isCancelled());
           assertThatThrownBy(() -> pair.world.await(call.end))
+              .hasCauseInstanceOf(HoldLostException.class);
+        });
+  }
+
+  @Test
+  void aLossAfterAnInterruptCancelsTheStageAtOnce() {
+    Pair.run(
+        pair -> {
+          RareDelays.switchOff(pair.world);
+          CompletableFuture<String> stage = new CompletableFuture<>();
+          CompletableFuture<CoordinatedHold> begun = new CompletableFuture<>();
+          CoordinatedHold.Computation<CompletionStage<String>, RuntimeException> work =
+              hold -> {
+                begun.complete(hold);
+                Thread.currentThread().interrupt();
+                return stage;
+              };
+          var call =
+              onThread(pair.anna, () -> assertThat(pair.anna.lock("a").call(WAIT, work)).isNull());
+          CoordinatedHold hold = pair.world.await(begun);
+          pair.world.advance(WAIT);
+
+          var unused = pair.admin.kv().delete(hold.key());
+          pair.world.await("the loss", () -> !hold.isHeld());
+          pair.world.advance(Duration.ofMillis(1));
+
+          assertThat(stage).isCancelled();
+          assertThatThrownBy(() -> pair.world.await(call))
               .hasCauseInstanceOf(HoldLostException.class);
         });
   }

@@ -68,6 +68,9 @@ public final class HeldWork {
   private final List<WorkGroup> groups;
   private final CompletableFuture<Void> left = new ParkingFuture<>();
 
+  /** Completes when the state is not RUNNING any more. */
+  private final CompletableFuture<Void> watchEnded = new ParkingFuture<>();
+
   /** The thread that runs the work; null once asynchronous work has returned its future. */
   private volatile @Nullable Thread thread = Thread.currentThread();
 
@@ -159,6 +162,15 @@ public final class HeldWork {
   public static boolean isOnThisThread() {
     // A context that has come from another thread also has that thread's work.
     return WorkContext.current().all(HeldWork.class).stream().anyMatch(HeldWork::isCaller);
+  }
+
+  /**
+   * Completes when the work of the innermost {@link #call} on this thread is stopped, or has
+   * released its hold. Unlike an interrupt, that can have no other cause.
+   */
+  public static CompletableFuture<Void> endOfWatchOnThisThread() {
+    return requireNonNull(WorkContext.current().innermost(HeldWork.class), "no work under a hold")
+        .watchEnded;
   }
 
   private static <T> T watch(HeldWork watchdog, Callable<? extends T> work) throws Exception {
@@ -341,6 +353,7 @@ public final class HeldWork {
     } finally {
       lock.unlock();
     }
+    watchEnded.complete(null);
   }
 
   boolean isStopped() {
@@ -371,6 +384,7 @@ public final class HeldWork {
       lock.unlock();
       groups.forEach(group -> group.remove(this));
       left.complete(null);
+      watchEnded.complete(null);
     }
   }
 

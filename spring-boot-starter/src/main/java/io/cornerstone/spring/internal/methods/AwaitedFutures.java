@@ -53,7 +53,7 @@ final class AwaitedFutures {
     Object result = method.run();
     if (result instanceof CompletionStage<?> stage && !stage.toCompletableFuture().isDone()) {
       call.markWorkElsewhere();
-      AwaitedStage.await(request.client(), HeldCall.currentHold(), stage);
+      AwaitedStage.await(request.client(), stage);
     }
     return result;
   }
