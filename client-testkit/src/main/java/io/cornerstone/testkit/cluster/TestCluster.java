@@ -370,6 +370,16 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
+  /** Like {@link #await(String, BooleanSupplier)}, for a condition that may throw. */
+  public void await(String what, ThrowingCondition condition) {
+    await(PATIENCE, what, condition);
+  }
+
+  /** Like {@link #await(Duration, String, BooleanSupplier)}, for a condition that may throw. */
+  public void await(Duration deadline, String what, ThrowingCondition condition) {
+    await(deadline, what, (BooleanSupplier) condition);
+  }
+
   /**
    * Waits until at least so many instances campaign for a leadership, the leader included. For a
    * lock, it counts the instances that hold it or wait for it.

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** The rows of {@link LargestDurationsIT} for the test kit. */
@@ -70,6 +71,13 @@ record KitRows(Rows rows) {
         });
     onCluster(
         "TestCluster.await(Duration, String, BooleanSupplier)",
+        (cluster, time) -> {
+          AtomicInteger polls = new AtomicInteger();
+          cluster.await(time, "polls", (BooleanSupplier) () -> polls.incrementAndGet() == 3);
+          assertThat(polls).hasValue(3);
+        });
+    onCluster(
+        "TestCluster.await(Duration, String, ThrowingCondition)",
         (cluster, time) -> {
           AtomicInteger polls = new AtomicInteger();
           cluster.await(time, "polls", () -> polls.incrementAndGet() == 3);
