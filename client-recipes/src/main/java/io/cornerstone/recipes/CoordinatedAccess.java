@@ -155,22 +155,47 @@ public class CoordinatedAccess {
   public final CoordinatedHold acquire(Duration timeout)
       throws InterruptedException, TimeoutException {
     Deadline deadline = context.deadline(timeout);
-    if (holdTimeout != null) {
-      throw new IllegalStateException(
-          "a hold timeout interrupts work, and acquire has none; use run or call for "
-              + Printable.of(cluster.title()));
-    } else if (cluster.isBlockedByCaller(lock)) {
+    requireNoHoldTimeout("acquire");
+    if (cluster.isBlockedByCaller(lock)) {
       throw new IllegalStateException(
           "acquire is not reentrant, and would wait for %s, which this thread holds; use run or call"
               .formatted(Printable.of(cluster.title())));
     }
     try {
-      DetachedHold own = cluster.acquireDetached(deadline);
-      return new CoordinatedHold(
-          context, own.hold(), new CoordinatedHold.Ending(own::release, own::close));
+      return handOver(cluster.acquireDetached(deadline));
     } catch (TimeoutException e) {
       throw cluster.late(timeout, lock.obstacleInCluster());
     }
+  }
+
+  /**
+   * As {@link #acquire}, but only if the lock or the permits are free now. The result is empty if
+   * they are taken, also by this thread. The caller must close a hold that it gets.
+   *
+   * @throws TimeoutException if the cluster does not answer within the client's call timeout
+   * @throws IllegalStateException if this object has a hold timeout
+   */
+  public final Optional<CoordinatedHold> tryAcquire()
+      throws InterruptedException, TimeoutException {
+    requireNoHoldTimeout("tryAcquire");
+    try {
+      return cluster.tryAcquireDetached(Deadline.ofCall(context.client())).map(this::handOver);
+    } catch (TimeoutException e) {
+      throw cluster.late(context.client().config().callTimeout(), Optional.empty());
+    }
+  }
+
+  private void requireNoHoldTimeout(String method) {
+    if (holdTimeout != null) {
+      throw new IllegalStateException(
+          "a hold timeout interrupts work, and %s has none; use run or call for %s"
+              .formatted(method, Printable.of(cluster.title())));
+    }
+  }
+
+  private CoordinatedHold handOver(DetachedHold own) {
+    return new CoordinatedHold(
+        context, own.hold(), new CoordinatedHold.Ending(own::release, own::close));
   }
 
   /**

@@ -75,6 +75,11 @@ public final class CoordinatedRateLimiter {
     context.waits().await(request(permits, Deadline.never(context.client())));
   }
 
+  /** As {@link #tryAcquire(int, Duration)}, for one permit that is free now. */
+  public boolean tryAcquire() throws InterruptedException {
+    return tryAcquire(1, Duration.ZERO);
+  }
+
   /** As {@link #tryAcquire(int, Duration)}, for one permit. */
   public boolean tryAcquire(Duration timeout) throws InterruptedException {
     return tryAcquire(1, timeout);

@@ -119,6 +119,7 @@ final class BlockingCalls {
   private void addLocks() {
     calls.put("lock.run", name -> recipes.lock(name).run(LONG, hold -> put(name + "=").join()));
     calls.put("lock.runIfFree", name -> recipes.lock(name).runIfFree(hold -> {}));
+    calls.put("lock.tryAcquire", name -> recipes.lock(name).tryAcquire().orElseThrow().close());
     calls.put("lock.acquire", name -> recipes.lock(name).acquire(LONG).close());
     calls.put(
         "hold.write",

@@ -169,17 +169,30 @@ public final class ClusterLock implements LockSource<Acquisition> {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
+    Registration wait = beginWait();
+    try (wait) {
+      return sendDetached(deadline::left, deadline.withAttempt())
+          .orElseThrow(TimeoutException::new);
+    }
+  }
+
+  /** As {@link #tryAcquire}, for a hold that belongs to no thread. */
+  public Optional<DetachedHold> tryAcquireDetached(Deadline limit)
+      throws InterruptedException, TimeoutException {
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+    return sendDetached(() -> Duration.ZERO, limit);
+  }
+
+  private Optional<DetachedHold> sendDetached(Supplier<Duration> timeout, Deadline limit)
+      throws InterruptedException, TimeoutException {
     Tracker tracker = use == NameUse.LOCK ? context.habits().track() : Tracker.NONE;
     Keeper<DetachedHold> keeper =
         (same, title, hold, claim) -> new DetachedHold(same, title, hold, claim, tracker);
-    Registration wait = beginWait();
-    try (wait) {
-      DetachedHold hold =
-          send(deadline::left, deadline.withAttempt(), tracker, keeper)
-              .orElseThrow(TimeoutException::new);
-      context.openHolds().add(this, hold);
-      return hold;
-    }
+    Optional<DetachedHold> acquired = send(timeout, limit, tracker, keeper);
+    acquired.ifPresent(hold -> context.openHolds().add(this, hold));
+    return acquired;
   }
 
   /** Requests for several names wait only for plain locks, so other kinds are not reported. */
