@@ -3,8 +3,11 @@ package io.cornerstone.recipes;
 import io.cornerstone.recipes.coordinator.internal.Acquisition;
 import io.cornerstone.recipes.coordinator.internal.ClusterLock;
 import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.internal.contention.ContenderList;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.thread.ThreadLock;
 import io.cornerstone.recipes.lock.Mutex;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
@@ -45,6 +48,16 @@ public final class CoordinatedLock extends CoordinatedAccess {
    */
   public Lock asLock() {
     return lock;
+  }
+
+  /**
+   * Reads the holder and the waiters, oldest first; empty if the lock is free. The list includes
+   * the requests of {@link Coordinator#locks} and {@link Coordinator#cohortLock} for this name, but
+   * no threads that wait inside a process. The call writes nothing, and needs no session.
+   */
+  public List<ContenderStatus> contenders() throws InterruptedException {
+    context.lifecycle().requireAdmitted();
+    return context.get(ContenderList.read(context.client(), RecipeKind.LOCK, name));
   }
 
   /**

@@ -3,8 +3,11 @@ package io.cornerstone.recipes;
 import io.cornerstone.recipes.coordinator.internal.Acquisition;
 import io.cornerstone.recipes.coordinator.internal.ClusterLock;
 import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.internal.contention.ContenderList;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.thread.ThreadReadWriteLock;
 import io.cornerstone.recipes.lock.ReadWriteLock;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -47,6 +50,15 @@ public final class CoordinatedReadWriteLock {
    */
   public java.util.concurrent.locks.ReadWriteLock asReadWriteLock() {
     return lock;
+  }
+
+  /**
+   * Reads the holders and the waiters of both sides, oldest first; see {@link
+   * CoordinatedLock#contenders}.
+   */
+  public List<ContenderStatus> contenders() throws InterruptedException {
+    context.lifecycle().requireAdmitted();
+    return context.get(ContenderList.read(context.client(), RecipeKind.READ_WRITE_LOCK, name));
   }
 
   /**

@@ -2,8 +2,11 @@ package io.cornerstone.recipes;
 
 import io.cornerstone.recipes.coordinator.internal.ClusterLock;
 import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.internal.contention.ContenderList;
+import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.lock.Semaphore;
+import java.util.List;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -38,10 +41,18 @@ public final class CoordinatedSemaphore extends CoordinatedAccess {
    *     Semaphore#PERMITS_AT_ONCE_MAX}
    */
   public CoordinatedAccess taking(int count) {
-    int limit = context.permitLimits().get(name, permits);
-    Arguments.requireInRange(count, 1, Math.min(limit, Semaphore.PERMITS_AT_ONCE_MAX), "permits");
+    Arguments.requireInRange(
+        count, 1, Math.min(permits(), Semaphore.PERMITS_AT_ONCE_MAX), "permits");
     ClusterLock several = ClusterLock.semaphore(context, name, permits, count);
     return new CoordinatedAccess(context, several, several);
+  }
+
+  /**
+   * The number of permits that this instance applies, whether they are free or not: the last one
+   * from {@link #setPermits}, or else the one that this object was created with. Sends no request.
+   */
+  public int permits() {
+    return context.permitLimits().get(name, permits);
   }
 
   /**
@@ -64,6 +75,12 @@ public final class CoordinatedSemaphore extends CoordinatedAccess {
   public void setPermits(int permits) {
     Arguments.requireInRange(permits, 1, Semaphore.PERMITS_MAX, "permits");
     context.permitLimits().set(name, permits);
+  }
+
+  /** Reads the holders and the waiters, oldest first; see {@link CoordinatedLock#contenders}. */
+  public List<ContenderStatus> contenders() throws InterruptedException {
+    context.lifecycle().requireAdmitted();
+    return context.get(ContenderList.read(context.client(), RecipeKind.SEMAPHORE, name));
   }
 
   /**

@@ -14,6 +14,9 @@ import io.cornerstone.cli.inspect.RecipeId.Shape;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.internal.contention.ReleaseRequests;
+import io.cornerstone.recipes.internal.layout.HolderRule;
+import io.cornerstone.recipes.internal.layout.HolderRule.Place;
+import io.cornerstone.recipes.internal.layout.HolderRule.Request;
 import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
@@ -25,30 +28,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /** Works out who holds and who waits, from the keys of a recipe that is no queue. Pure. */
 final class Lines {
-  private static final Pattern PERMITS = Pattern.compile("[1-9][0-9]{0,8}");
-
   private final RecipeId id;
   private final Map<Bytes, KeyValue> keys;
 
-  /** The keys of each request, oldest request first. The key of its own session comes first. */
-  private final List<List<KeyValue>> requests;
+  /** Oldest first. */
+  private final List<Request> requests;
 
   private Lines(RecipeId id, Map<Bytes, KeyValue> keys) {
     this.id = id;
     this.keys = keys;
-    Map<Long, List<KeyValue>> byRevision = new TreeMap<>();
     List<String> folders = folders(id).stream().filter(this::isOwn).toList();
-    keys.values().stream()
-        .filter(kv -> folders.stream().anyMatch(folder -> RecipeKeys.isContender(folder, kv)))
-        .sorted(Comparator.comparing(Lines::isNamedByLease).thenComparing(KeyValue::key))
-        .forEach(
-            kv -> byRevision.computeIfAbsent(kv.createRevision(), r -> new ArrayList<>()).add(kv));
-    this.requests = List.copyOf(byRevision.values());
+    this.requests =
+        HolderRule.requests(
+            keys.values().stream()
+                .filter(
+                    kv -> folders.stream().anyMatch(folder -> RecipeKeys.isContender(folder, kv)))
+                .toList());
   }
 
   /** {@code a/write/} is a part of the read-write lock {@code a}, unless it has notes itself. */
@@ -59,7 +57,10 @@ final class Lines {
     String name = folder.substring(0, folder.length() - 1);
     boolean hasNotes =
         keys.values().stream()
-            .anyMatch(kv -> RecipeKeys.isContender(folder, kv) && note(name, kv, keys).isPresent());
+            .anyMatch(
+                kv ->
+                    RecipeKeys.isContender(folder, kv)
+                        && Note.writtenWith(name, kv, keys).isPresent());
     return hasNotes == (id.shape() == Shape.LINE);
   }
 
@@ -87,24 +88,14 @@ final class Lines {
     List<RecipeKind> now = lines.kinds();
     List<RecipeKind> both = earlier.stream().filter(now::contains).toList();
     List<RecipeKind> kinds = both.isEmpty() ? now : both;
-    int permits = kinds.get(0) == SEMAPHORE ? lines.permits().orElse(1) : 0;
+    int permits = kinds.get(0) == SEMAPHORE ? HolderRule.permits(lines.requests).orElse(1) : 0;
     return Optional.of(
         new Recipe.Line(
-            id,
-            kinds,
-            lines.participants(kinds, permits),
-            permits,
-            keys.isComplete(),
-            keys.revision()));
-  }
-
-  /** As etcd's own lock and election name their keys. */
-  private static boolean isNamedByLease(KeyValue kv) {
-    return RecipeKeys.last(kv.key()).lastIndexOf('-') < 1;
+            id, kinds, lines.participants(kinds), permits, keys.isComplete(), keys.revision()));
   }
 
   private List<KeyValue> firstKeys() {
-    return requests.stream().map(request -> request.get(0)).toList();
+    return requests.stream().map(Request::first).toList();
   }
 
   private boolean isPartOfQueue() {
@@ -130,19 +121,20 @@ final class Lines {
             .findFirst();
     if (noted.isPresent()) {
       return List.of(noted.get());
-    } else if (permits().isPresent()) {
+    } else if (HolderRule.permits(requests).isPresent()) {
       return List.of(SEMAPHORE);
     } else if (has(KeyParts.COMPLETE)) {
       return List.of(DOUBLE_BARRIER);
     }
     boolean hasValues = first.stream().anyMatch(kv -> !kv.value().isEmpty());
-    if (requests.stream().anyMatch(request -> request.size() > 1)) {
+    if (requests.stream().anyMatch(request -> request.keys().size() > 1)) {
       return List.of(LOCK); // With a minimum hold or a delay.
-    } else if (first.stream().anyMatch(kv -> isNamedByLease(kv) && kv.value().isEmpty())) {
+    } else if (first.stream()
+        .anyMatch(kv -> HolderRule.isNamedByLease(kv) && kv.value().isEmpty())) {
       return List.of(LOCK);
     } else if (hasValues && has(KeyParts.DUE)) {
       return List.of(ELECTION);
-    } else if (first.stream().anyMatch(Lines::isNamedByLease)) {
+    } else if (first.stream().anyMatch(HolderRule::isNamedByLease)) {
       return List.of(ELECTION, LOCK); // Or what a minimum hold has left behind.
     } else if (first.stream().anyMatch(this::isContended)) {
       return List.of(LOCK, ELECTION);
@@ -161,36 +153,19 @@ final class Lines {
     return keys.containsKey(Bytes.of(id.name() + "/" + part));
   }
 
-  /** While the contenders have different numbers, the highest one limits the holders. */
-  private Optional<Integer> permits() {
-    return firstKeys().stream().flatMap(kv -> permitsOf(kv).stream()).max(Integer::compare);
-  }
-
-  static Optional<Integer> permitsOf(KeyValue kv) {
-    return Optional.of(kv.value())
-        .filter(value -> value.startsWith(KeyParts.PERMITS))
-        .map(KeyParts::permits)
-        .filter(number -> PERMITS.matcher(number).matches())
-        .map(Integer::valueOf);
-  }
-
-  private List<Participant> participants(List<RecipeKind> kinds, int permits) {
+  private List<Participant> participants(List<RecipeKind> kinds) {
+    RecipeKind kind = kinds.get(0);
     List<Participant> all = new ArrayList<>();
-    int keysAhead = 0;
-    boolean isWriterAhead = false;
-    for (List<KeyValue> request : requests) {
-      KeyValue kv = request.get(0);
-      String mode = mode(kv);
+    for (Place place : HolderRule.places(kind, requests)) {
+      Request request = place.request();
       Role role =
-          switch (kinds.get(0)) {
-            case LOCK, ELECTION -> holderIf(keysAhead == 0);
-            case SEMAPHORE -> holderIf(keysAhead + request.size() <= permitsOf(kv).orElse(permits));
-            case READ_WRITE_LOCK -> holderIf(mode.equals("read") ? !isWriterAhead : keysAhead == 0);
+          switch (kind) {
+            case LOCK, ELECTION, SEMAPHORE, READ_WRITE_LOCK ->
+                place.isHolder() ? Role.HOLDER : Role.WAITER;
             default -> Role.MEMBER;
           };
-      all.add(participant(request, role, mode, permits > 0 ? request.size() : 1));
-      keysAhead += request.size();
-      isWriterAhead |= mode.equals("write");
+      all.add(
+          participant(request, role, mode(request), kind == SEMAPHORE ? request.keys().size() : 1));
     }
     if (kinds.equals(List.of(SERVICE))) {
       all.addAll(instancesOfOtherTools());
@@ -209,30 +184,25 @@ final class Lines {
                     kv, Optional.ofNullable(keys.get(Note.keyFor(kv.key()))).flatMap(Note::of)))
         .filter(kv -> !RecipeKeys.isContender(folder, kv))
         .sorted(Comparator.comparing(KeyValue::key))
-        .map(kv -> participant(List.of(kv), Role.MEMBER, "", 1))
+        .map(kv -> participant(new Request(List.of(kv)), Role.MEMBER, "", 1))
         .toList();
   }
 
-  private static Role holderIf(boolean isAdmitted) {
-    return isAdmitted ? Role.HOLDER : Role.WAITER;
-  }
-
-  private String mode(KeyValue kv) {
+  private String mode(Request request) {
     if (id.shape() != Shape.READ_WRITE) {
       return "";
     }
-    boolean isWriter = RecipeKeys.folder(kv.key()).endsWith("/" + KeyParts.WRITE);
-    return isWriter && !kv.value().equals(KeyParts.DOWNGRADED) ? "write" : "read";
+    return request.isWriter() ? "write" : "read";
   }
 
-  private Participant participant(List<KeyValue> request, Role role, String mode, int permits) {
-    KeyValue kv = request.get(0);
+  private Participant participant(Request request, Role role, String mode, int permits) {
+    KeyValue kv = request.first();
     return new Participant(
         kv,
         role,
         mode,
         permits,
-        request.stream().flatMap(own -> note(own).stream()).findFirst(),
+        request.note(id.name(), keys),
         Optional.empty(),
         beside(ReleaseRequests.requestKey(kv.key()), kv)
             .flatMap(asked -> ReleaseRequests.decode(asked.value())),
@@ -240,14 +210,7 @@ final class Lines {
   }
 
   private Optional<Note> note(KeyValue kv) {
-    return note(id.name(), kv, keys);
-  }
-
-  /** The note that was written with a key, and not with an earlier key of the same name. */
-  static Optional<Note> note(String name, KeyValue kv, Map<Bytes, KeyValue> keys) {
-    return Optional.ofNullable(keys.get(Note.key(name, RecipeKeys.last(kv.key()))))
-        .filter(note -> note.modRevision() == kv.createRevision())
-        .flatMap(note -> Note.decode(note.value()));
+    return Note.writtenWith(id.name(), kv, keys);
   }
 
   private Optional<KeyValue> beside(Bytes key, KeyValue holder) {

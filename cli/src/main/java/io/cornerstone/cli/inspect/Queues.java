@@ -186,7 +186,7 @@ final class Queues {
       String folder = new QueueKeys(id.name()).folder(part).utf8();
       keys.values().stream()
           .filter(kv -> RecipeKeys.isContender(folder, kv) && part.canHold(kv))
-          .filter(kv -> Lines.note(withoutSlash(folder), kv, keys).isEmpty())
+          .filter(kv -> Note.writtenWith(withoutSlash(folder), kv, keys).isEmpty())
           .map(kv -> participant(part, kv, Optional.ofNullable(notes.get(kv.lease().value()))))
           .forEach(all::add);
     }

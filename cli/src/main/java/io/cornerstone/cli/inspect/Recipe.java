@@ -4,6 +4,7 @@ import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.coordinator.internal.schedule.HistoryLine;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobView;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
+import io.cornerstone.recipes.internal.layout.HolderRule;
 import io.cornerstone.recipes.internal.layout.OnceRecord;
 import io.cornerstone.recipes.internal.layout.PartitionFailures;
 import io.cornerstone.recipes.internal.layout.Rate;
@@ -70,7 +71,7 @@ public sealed interface Recipe {
      */
     public Optional<Integer> lowerPermitsOfWaiters() {
       return waiters().stream()
-          .flatMap(waiter -> Lines.permitsOf(waiter.key()).stream())
+          .flatMap(waiter -> HolderRule.permitsOf(waiter.key()).stream())
           .max(Integer::compare)
           .filter(highest -> highest < permits);
     }

@@ -12,6 +12,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.internal.layout.LimiterState;
+import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.layout.OnceRecord;
 import io.cornerstone.recipes.internal.layout.PartitionFailures;
 import io.cornerstone.recipes.internal.layout.PartitionKeys;
@@ -87,7 +88,7 @@ final class SharedWork {
       Role role = owned.isEmpty() ? Role.MEMBER : Role.HOLDER;
       Participant who =
           Participant.instance(
-              kv, member.instance(), role, Lines.note(layout.groupName(), kv, keys));
+              kv, member.instance(), role, Note.writtenWith(layout.groupName(), kv, keys));
       shares.add(
           new Recipe.Share(
               who,

@@ -2,8 +2,10 @@ package io.cornerstone.recipes.lock;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
+import io.cornerstone.recipes.ContenderStatus;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.Acquirer;
+import io.cornerstone.recipes.internal.contention.ContenderList;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.contention.QueueRule;
 import io.cornerstone.recipes.internal.contention.ScopedCall;
@@ -44,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * threads, failures and cancelling see {@link Mutex}.
  */
 public final class ReadWriteLock {
+  private final Session session;
+  private final String name;
   private final Acquirer<Hold> readers;
   private final Acquirer<WriteHold> writers;
 
@@ -53,8 +57,9 @@ public final class ReadWriteLock {
    * @param name what contenders agree on; not empty
    */
   public ReadWriteLock(Session session, String name) {
-    Objects.requireNonNull(session, "session");
-    Bytes prefix = Bytes.of(Arguments.requireName(name) + "/");
+    this.session = Objects.requireNonNull(session, "session");
+    this.name = Arguments.requireName(name);
+    Bytes prefix = Bytes.of(name + "/");
     Bytes reads = prefix.concat(Bytes.of(KeyParts.READ));
     Bytes writes = prefix.concat(Bytes.of(KeyParts.WRITE));
     Optional<Subject> subject = Optional.of(new Subject(RecipeKind.READ_WRITE_LOCK, name));
@@ -116,6 +121,11 @@ public final class ReadWriteLock {
    */
   public CompletableFuture<Optional<WriteHold>> tryAcquireWrite() {
     return writers.tryAcquire();
+  }
+
+  /** Reads the holders and the waiters of both sides, oldest first. Writes nothing. */
+  public CompletableFuture<List<ContenderStatus>> contenders() {
+    return ContenderList.read(session.client(), RecipeKind.READ_WRITE_LOCK, name);
   }
 
   /** A reader waits for older writers, except those that have become readers. */

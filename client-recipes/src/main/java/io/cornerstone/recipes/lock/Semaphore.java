@@ -5,8 +5,10 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Printable;
+import io.cornerstone.recipes.ContenderStatus;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.contention.Acquirer;
+import io.cornerstone.recipes.internal.contention.ContenderList;
 import io.cornerstone.recipes.internal.contention.Contention;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
@@ -145,8 +147,18 @@ public final class Semaphore {
     return result;
   }
 
+  /** The number of permits that this object applies, whether they are free or not. */
+  public int permits() {
+    return rule.current().permits();
+  }
+
+  /** Reads the holders and the waiters, oldest first. Writes nothing. */
+  public CompletableFuture<List<ContenderStatus>> contenders() {
+    return ContenderList.read(session.client(), RecipeKind.SEMAPHORE, rule.name());
+  }
+
   private Contention<Hold> contentionFor(int permits) {
-    int limit = rule.current().permits();
+    int limit = permits();
     int max = Math.min(limit, PERMITS_AT_ONCE_MAX);
     Arguments.requireInRange(permits, 1, max, "the permits of one request");
     if (permits == 1) {

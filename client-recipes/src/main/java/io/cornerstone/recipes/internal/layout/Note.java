@@ -3,6 +3,7 @@ package io.cornerstone.recipes.internal.layout;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -33,6 +34,14 @@ public record Note(RecipeKind kind, Identity identity, Instant requested) {
     return key.startsWith(INFIX, key.lastIndexOf('/') + 1 - INFIX.length())
         ? decode(kv.value())
         : Optional.empty();
+  }
+
+  /** The note that was written with a key, and not with an earlier key of the same name. */
+  public static Optional<Note> writtenWith(String name, KeyValue kv, Map<Bytes, KeyValue> keys) {
+    String key = kv.key().utf8();
+    return Optional.ofNullable(keys.get(key(name, key.substring(key.lastIndexOf('/') + 1))))
+        .filter(note -> note.modRevision() == kv.createRevision())
+        .flatMap(note -> decode(note.value()));
   }
 
   /** The key of the note for a key that ends in {@code /<suffix>}. */
