@@ -144,7 +144,7 @@ final class FaultyPeers implements PeerNetwork {
   }
 
   @Override
-  public CompletableFuture<Optional<Duration>> pace(long member, Duration timeout) {
+  public CompletableFuture<Duration> pace(long member, Duration timeout) {
     return call(member, timeout, () -> network.pace(member, timeout));
   }
 

@@ -33,11 +33,9 @@ final class OwnWaits {
   /**
    * The sync of the store and the installation of a snapshot can take long on a healthy member. So
    * their waits are divided by this factor: with a limit of 3 s, they are a stall only after 30 s.
-   * A higher factor would tolerate slower disks, and notice a hang later. {@link StallWatch} also
-   * multiplies its limit by this factor for a slow apply thread, if the other voters report no
-   * pace.
+   * A higher factor would tolerate slower disks, and notice a hang later.
    */
-  static final int LONG_JOB_FACTOR = 10;
+  private static final int LONG_JOB_FACTOR = 10;
 
   /** A wait for the log or the apply thread, and the time of the tick that has measured it. */
   private record Peak(long waitNanos, long atNanos) {}
@@ -138,13 +136,8 @@ final class OwnWaits {
     return writer.syncStepsAdded() == writer.syncStepsDone() ? 0 : logNanos;
   }
 
-  /** Returns the wait of the oldest committed entry, or of another task of the apply thread. */
-  long applyNanos() {
-    return applyNanos;
-  }
-
   /** Returns the time that the last finished write to the log took. */
-  long lastWriteNanos() {
+  private long lastWriteNanos() {
     return writer.lastBatchNanos();
   }
 

@@ -176,18 +176,7 @@ public final class StallWatch {
   /** Tests whether another voter is much faster than this member. */
   private LongPredicate faster() {
     final long own = isWithdrawn() ? waits.paceNanos() : waits.delayNanos();
-    final boolean ifUnknown =
-        waits.lastWriteNanos() < own / FASTER && (isWithdrawn() || seemsHung());
-    return voter -> voters.isWithin(voter, own / FASTER, ifUnknown);
-  }
-
-  /**
-   * Judges without the pace of the other voters, which programs up to 0.4.0 do not report. That
-   * they have committed the entries proves only that their logs work; they may apply as slowly.
-   */
-  private boolean seemsHung() {
-    final boolean isLog = waits.logNanos() >= limitNanos;
-    return waits.applyNanos() >= (isLog ? 1 : OwnWaits.LONG_JOB_FACTOR) * limitNanos;
+    return voter -> voters.isWithin(voter, own / FASTER);
   }
 
   /** Prefers the faster voter with the longest log, and another one after a failed transfer. */

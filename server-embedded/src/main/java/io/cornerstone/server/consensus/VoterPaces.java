@@ -5,17 +5,13 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
  * Asks the other voters how long their work waits. Only a stalled member asks. Raft thread only.
  */
 final class VoterPaces {
-  /**
-   * @param pace empty if the program of the voter does not report it
-   */
-  private record Answer(Optional<Duration> pace, long askedNanos) {}
+  private record Answer(Duration pace, long askedNanos) {}
 
   private final PeerNetwork peers;
   private final Executor raftThread;
@@ -49,15 +45,10 @@ final class VoterPaces {
     }
   }
 
-  /**
-   * Whether a voter has lately answered that its work waits no longer than a limit.
-   *
-   * @param ifUnknown the result for a voter whose program does not report that
-   */
-  boolean isWithin(long voter, long limitNanos, boolean ifUnknown) {
+  /** Whether a voter has lately answered that its work waits no longer than a limit. */
+  boolean isWithin(long voter, long limitNanos) {
     final Answer answer = answers.get(voter);
-    return answer != null
-        && answer.pace().map(pace -> pace.toNanos() <= limitNanos).orElse(ifUnknown);
+    return answer != null && answer.pace().toNanos() <= limitNanos;
   }
 
   void clear() {

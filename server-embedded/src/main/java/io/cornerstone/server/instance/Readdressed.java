@@ -15,7 +15,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -122,7 +121,7 @@ final class Readdressed implements PeerNetwork {
   }
 
   @Override
-  public CompletableFuture<Optional<Duration>> pace(long member, Duration timeout) {
+  public CompletableFuture<Duration> pace(long member, Duration timeout) {
     return network.pace(member, timeout);
   }
 

@@ -286,12 +286,8 @@ public final class GrpcPeerNetwork implements PeerNetwork {
 
   @Override
   public CompletableFuture<Integer> version(long member, int mark, Duration timeout) {
-    return VersionCall.orFirst(
-        this.<Int32Value, Integer>call(
-            member,
-            timeout,
-            detached(VersionCall.METHOD, Int32Value.of(mark)),
-            Int32Value::getValue));
+    return call(
+        member, timeout, detached(VersionCall.METHOD, Int32Value.of(mark)), Int32Value::getValue);
   }
 
   @Override
@@ -305,13 +301,9 @@ public final class GrpcPeerNetwork implements PeerNetwork {
   }
 
   @Override
-  public CompletableFuture<Optional<Duration>> pace(long member, Duration timeout) {
-    return PaceCall.orUnknown(
-        call(
-            member,
-            timeout,
-            detached(PaceCall.METHOD, Empty.getDefaultInstance()),
-            PaceCall::decode));
+  public CompletableFuture<Duration> pace(long member, Duration timeout) {
+    return call(
+        member, timeout, detached(PaceCall.METHOD, Empty.getDefaultInstance()), PaceCall::decode);
   }
 
   /** A call that is not cancelled with the client's call that this thread may be handling. */

@@ -5,12 +5,9 @@ import com.google.protobuf.Int64Value;
 import io.cornerstone.server.peer.wire.PeerGrpc;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
-import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** The call behind {@link PeerNetwork#pace}. Its answer is a number of nanoseconds. */
 final class PaceCall {
@@ -34,17 +31,7 @@ final class PaceCall {
             }));
   }
 
-  static Optional<Duration> decode(Int64Value answer) {
-    return Optional.of(Duration.ofNanos(answer.getValue()));
-  }
-
-  /** The result is empty if the program of the other member does not have the call. */
-  static CompletableFuture<Optional<Duration>> orUnknown(
-      CompletableFuture<Optional<Duration>> answer) {
-    return answer.exceptionallyCompose(
-        failure ->
-            Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
-                ? CompletableFuture.completedFuture(Optional.empty())
-                : CompletableFuture.failedFuture(failure));
+  static Duration decode(Int64Value answer) {
+    return Duration.ofNanos(answer.getValue());
   }
 }

@@ -38,10 +38,6 @@ final class PeerHeaders implements ServerInterceptor {
   private static final String STRANGER = "the sender is not a member of this cluster";
 
   private static final Metadata.Key<String> CLUSTER = key("cornerstone-cluster");
-
-  /** Replaces {@link #CLUSTER} in a raised cluster, so that programs without versions refuse. */
-  private static final Metadata.Key<String> RAISED_CLUSTER = key("cornerstone-raised-cluster");
-
   private static final Metadata.Key<String> SENDER = key("cornerstone-from");
   private static final Metadata.Key<String> RECEIVER = key("cornerstone-to");
   private static final Metadata.Key<String> SENDER_URLS = key("cornerstone-from-urls");
@@ -71,8 +67,7 @@ final class PeerHeaders implements ServerInterceptor {
   Metadata to(long member) {
     final int version = self.versions().cluster();
     final Metadata headers = VersionHeaders.of(self.versions().program().version(), version);
-    headers.put(
-        version == Program.FIRST ? CLUSTER : RAISED_CLUSTER, Long.toHexString(self.clusterId()));
+    headers.put(CLUSTER, Long.toHexString(self.clusterId()));
     headers.put(SENDER, Long.toHexString(self.memberId()));
     headers.put(RECEIVER, Long.toHexString(member));
     handler.restoreMark().ifPresent(mark -> headers.put(RestoreHeader.KEY, mark));
@@ -110,7 +105,7 @@ final class PeerHeaders implements ServerInterceptor {
   }
 
   private @Nullable Status refusal(Metadata headers) {
-    if (id(headers, headers.containsKey(CLUSTER) ? CLUSTER : RAISED_CLUSTER) != self.clusterId()) {
+    if (id(headers, CLUSTER) != self.clusterId()) {
       return mismatch(OTHER_CLUSTER + Long.toHexString(self.clusterId()));
     }
     if (id(headers, RECEIVER) != self.memberId()) {

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -87,18 +86,17 @@ public interface PeerNetwork extends AutoCloseable {
   CompletableFuture<Integer> version(long member, int mark, Duration timeout);
 
   /**
-   * Tells a member that commands which it has forwarded will never be appended. This may get lost,
-   * and an older program ignores it; their callers then wait until their timeout.
+   * Tells a member that commands which it has forwarded will never be appended. If this gets lost,
+   * their callers then wait until their timeout.
    */
   default void refuse(long member, List<Long> requestIds, Duration timeout) {}
 
   /**
    * Returns the longest time that the work of a member has recently waited for its disk or its
-   * apply thread. The result is empty if the program of that member does not report it. Fails if
-   * the member does not answer in time.
+   * apply thread. Fails if the member does not answer in time.
    */
-  default CompletableFuture<Optional<Duration>> pace(long member, Duration timeout) {
-    return CompletableFuture.completedFuture(Optional.empty());
+  default CompletableFuture<Duration> pace(long member, Duration timeout) {
+    return CompletableFuture.failedFuture(new IOException("the member cannot be reached"));
   }
 
   /** Returns whether there is currently a connection for messages to this member. */

@@ -11,11 +11,7 @@ import io.grpc.stub.ServerCalls;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/**
- * The call behind {@link PeerNetwork#refuse}. Its request is a series of ids, of 8 bytes each. It
- * is not a message of the stream, since an unknown message ends the stream of an older program,
- * whereas an unknown call only fails.
- */
+/** The call behind {@link PeerNetwork#refuse}. Its request is a series of ids, of 8 bytes each. */
 final class RefusalCall {
   static final MethodDescriptor<BytesValue, Empty> METHOD =
       MethodDescriptor.<BytesValue, Empty>newBuilder()

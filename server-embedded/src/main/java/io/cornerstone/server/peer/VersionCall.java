@@ -2,13 +2,10 @@ package io.cornerstone.server.peer;
 
 import com.google.protobuf.Int32Value;
 import io.cornerstone.server.peer.wire.PeerGrpc;
-import io.cornerstone.server.version.Program;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
-import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * The call behind {@link PeerNetwork#version}. It has a number in each direction, and must stay the
@@ -31,14 +28,5 @@ final class VersionCall {
         (mark, answers) ->
             PeerService.answer(handler.version(mark.getValue()), Int32Value::of, answers);
     return ServerMethodDefinition.create(METHOD, ServerCalls.asyncUnaryCall(method));
-  }
-
-  /** A program that does not have the call is of the first version. */
-  static CompletableFuture<Integer> orFirst(CompletableFuture<Integer> answer) {
-    return answer.exceptionallyCompose(
-        failure ->
-            Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
-                ? CompletableFuture.completedFuture(Program.FIRST)
-                : CompletableFuture.failedFuture(failure));
   }
 }

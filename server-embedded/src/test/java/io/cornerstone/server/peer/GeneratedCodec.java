@@ -23,7 +23,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Converts Raft messages with the generated classes, as the releases up to 0.3.0 do. */
+/** Converts Raft messages with the generated classes. */
 final class GeneratedCodec {
   private static final Entry.Type[] ENTRY_TYPES = Entry.Type.values();
 

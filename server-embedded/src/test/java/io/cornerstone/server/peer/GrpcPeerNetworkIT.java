@@ -454,7 +454,7 @@ class GrpcPeerNetworkIT {
     assertThat(Waits.get(one.network().renewLease(2, 5, TIMEOUT), TIMEOUT)).isEqualTo(50);
     assertThat(Waits.get(one.network().hash(2, 5, TIMEOUT), TIMEOUT))
         .isEqualTo(new PeerHash(-7, 3, 5, 6));
-    assertThat(Waits.get(one.network().pace(2, TIMEOUT), TIMEOUT)).contains(Duration.ofMillis(7));
+    assertThat(Waits.get(one.network().pace(2, TIMEOUT), TIMEOUT)).isEqualTo(Duration.ofMillis(7));
     final LeaseTimeToLiveResponse answer =
         Waits.get(one.network().timeToLive(2, 6, true, TIMEOUT), TIMEOUT);
     assertThat(answer.getID()).isEqualTo(6);

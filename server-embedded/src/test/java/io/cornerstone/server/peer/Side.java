@@ -67,7 +67,7 @@ final class Side implements PeerHandler, AutoCloseable {
   private @Nullable PeerNetwork network;
 
   /**
-   * @param offersFrames false for a port like that of 0.2.0
+   * @param offersFrames false for a port that takes Raft messages only over gRPC
    */
   Side(long memberId, int port, boolean offersFrames) throws IOException {
     this(

@@ -29,18 +29,6 @@ class SlowClusterTest {
     assertCalm(story, 120 * SECOND);
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {800, 2000, 4000})
-  void allDisksAreSlowAndTheOtherMembersDoNotReportTheirPace(long millis) {
-    final Scenario story = working(3);
-    final long term = term(story);
-    story.world().network().hidePaces();
-    story.world().members().forEach(member -> slowDown(story, member, () -> millis));
-    story.world().run(20 * SECOND); // The first slow write of a member looks like a hang.
-    assertCalm(story, 100 * SECOND);
-    assertThat(term(story)).isEqualTo(term);
-  }
-
   /** A large command, or a failure of the storage that all members share. */
   @ParameterizedTest
   @EnumSource(Hang.class)
@@ -131,14 +119,6 @@ class SlowClusterTest {
     assertThat(story.running(leader).stall()).get().returns(Stall.Cause.LOG, Stall::cause);
     var unused = story.beginPut(leader, "k", 0);
     assertCalm(story, 20 * SECOND);
-  }
-
-  @Test
-  void aLargeCommandMovesNothingBesideMembersThatDoNotReportTheirPace() {
-    final Scenario story = working(3);
-    story.world().network().hidePaces();
-    story.world().members().forEach(member -> hang(story, member, Hang.APPLY, 10 * SECOND));
-    assertCalm(story, 15 * SECOND);
   }
 
   @Test

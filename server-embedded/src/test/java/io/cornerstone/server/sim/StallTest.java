@@ -208,42 +208,6 @@ class StallTest {
   }
 
   @Test
-  void aLeaderHandsOverToMembersThatDoNotReportTheirPace() {
-    final Scenario story = settled(1, 3);
-    final SimMember sick = story.leader();
-    story.world().network().hidePaces();
-    final List<SteadyClient> clients = clientsAround(story, sick);
-    hang(story, sick, Hang.LOG, 60 * SECOND);
-    story.world().run(20 * SECOND);
-    assertThat(story.leader()).isNotSameAs(sick);
-    assertServed(clients);
-  }
-
-  @Test
-  void aDiskThatIsSlowBeforeItHangsIsLeftBesideMembersThatDoNotReportTheirPace() {
-    final Scenario story = settled(1, 3);
-    final SimMember sick = story.leader();
-    story.world().network().hidePaces();
-    final List<SteadyClient> clients = clientsAround(story, sick);
-    story.life(sick).scheduler().slowDown("disk", () -> 1100 * MILLI);
-    story.world().run(4 * SECOND);
-    hang(story, sick, Hang.LOG, 60 * SECOND);
-    story.world().run(20 * SECOND);
-    assertThat(story.leader()).isNotSameAs(sick);
-    assertThat(clients).allMatch(SteadyClient::hasSession);
-  }
-
-  @Test
-  void anApplyThreadThatHangsIsLeftLateBesideMembersThatDoNotReportTheirPace() {
-    final Scenario story = settled(1, 3);
-    final SimMember sick = story.leader();
-    story.world().network().hidePaces();
-    hang(story, sick, Hang.APPLY, 60 * SECOND);
-    story.world().run(35 * SECOND);
-    assertThat(story.leader()).isNotSameAs(sick);
-  }
-
-  @Test
   void aSlowWriteLongAgoDoesNotDelayTheStepDown() {
     final Scenario story = settled(1, 3);
     final SimMember sick = story.leader();

@@ -23,7 +23,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -69,7 +68,6 @@ public final class SimNetwork {
   private final LongUnaryOperator heldUntil;
   private BiConsumer<Long, Message> observer = (member, message) -> {};
   private boolean isBad;
-  private boolean arePacesHidden;
   private boolean areTransfersQuick;
 
   /**
@@ -89,11 +87,6 @@ public final class SimNetwork {
   /** Turns random loss, duplication and reordering on or off. */
   public void setBad(boolean isBad) {
     this.isBad = isBad;
-  }
-
-  /** Lets all members answer like those up to 0.4.0, which do not report their pace. */
-  public void hidePaces() {
-    arePacesHidden = true;
   }
 
   /** Ends each transfer of a snapshot with its last chunk. Otherwise it can take seconds more. */
@@ -391,12 +384,8 @@ public final class SimNetwork {
     }
 
     @Override
-    public CompletableFuture<Optional<Duration>> pace(long member, Duration timeout) {
-      return ask(
-          member,
-          () ->
-              CompletableFuture.completedFuture(
-                  Optional.of(handler(member).pace()).filter(any -> !arePacesHidden)));
+    public CompletableFuture<Duration> pace(long member, Duration timeout) {
+      return ask(member, () -> CompletableFuture.completedFuture(handler(member).pace()));
     }
 
     private <T> CompletableFuture<T> ask(long leader, Supplier<CompletableFuture<T>> question) {
