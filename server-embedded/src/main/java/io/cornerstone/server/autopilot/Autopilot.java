@@ -465,7 +465,7 @@ public final class Autopilot {
     poller.sent(url, knownNews != News.NONE, now);
     final Report question = report(request, null, survey.isSeed(url), knownNews, now);
     final Rank.Bid bid = isLeading(now) ? rivalry.bidFor(url) : null;
-    effects.ask(url, question.with(binding.stateFor(url)).with(bid));
+    effects.ask(url, question.with(bid));
   }
 
   private Report report(@Nullable LeaderReply reply, long now) {
@@ -479,8 +479,7 @@ public final class Autopilot {
         self,
         own.state(),
         member.condition(),
-        // A leader of an earlier release must not choose a stopped standby for a vote.
-        departure.hasBegun() || (own.phase() == Phase.STOPPED && !own.state().isMember()),
+        departure.hasBegun(),
         member.members(),
         request,
         reply,

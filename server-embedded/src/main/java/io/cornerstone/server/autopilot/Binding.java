@@ -94,20 +94,6 @@ final class Binding {
     }
   }
 
-  /**
-   * Returns the state that a call to this URL carries. A leader of 0.2.0 replies only to a caller
-   * that names its cluster, so an empty instance claims to belong to it.
-   */
-  InstanceState stateFor(String url) {
-    return around
-        .contacts()
-        .at(url)
-        .filter(other -> own.phase() == Phase.EMPTY && other.isLegacy())
-        .filter(other -> survey.leadsOnlyTo(other.clusterId()))
-        .map(other -> own.state().in(other.state().cluster()))
-        .orElse(own.state());
-  }
-
   /** Returns what the others are asked to vote on. */
   PaxosRequest request() {
     return mayVote() ? forming.request() : PaxosRequest.NONE;

@@ -237,7 +237,7 @@ final class Contacts {
   }
 
   /** Returns the last report of the instance with this URL. */
-  Optional<Report> at(String url) {
+  private Optional<Report> at(String url) {
     return byId.values().stream()
         .filter(contact -> contact.report().url().equals(url))
         .max(Comparator.comparing(Contact::at))

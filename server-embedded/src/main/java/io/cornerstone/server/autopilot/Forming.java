@@ -184,19 +184,13 @@ final class Forming {
 
   private BootstrapConfig bootstrap(List<Report> candidates) {
     final List<Report> founders = spread(candidates);
-    final boolean hasLegacy = founders.stream().anyMatch(Report::isLegacy);
-    if (hasLegacy) {
-      effects.warn(
-          "a founder runs 0.2.0, so the new cluster starts empty and at revision 1: its fencing"
-              + " tokens may be below those of an earlier cluster");
-    }
     return new BootstrapConfig(
         InstanceState.newId(random),
         founders.stream()
             .map(
                 c -> new MemberInfo(c.id(), c.profile().name(), List.of(c.url()), List.of(), false))
             .toList(),
-        hasLegacy ? Origin.NONE : origin);
+        origin);
   }
 
   /** Chooses the founders one by one, each as far from the others as possible. */
@@ -207,9 +201,7 @@ final class Forming {
       founders.add(
           candidates.stream()
               .filter(one -> !founders.contains(one))
-              .min(
-                  Comparator.comparing(Report::isLegacy)
-                      .thenComparing(one -> chosen.with(seat(one)), Placement.ORDER))
+              .min(Comparator.comparing(one -> chosen.with(seat(one)), Placement.ORDER))
               .orElseThrow());
     }
     return founders;

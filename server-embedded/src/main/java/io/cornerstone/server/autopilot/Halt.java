@@ -48,8 +48,7 @@ final class Halt {
    */
   void heard(Report other, long now) {
     final Rank rank = other.rank();
-    if (rank != null
-        && rank.isStopped()
+    if (rank.isStopped()
         && rank.reign() != 0
         && rank.reign() == seniority.reign()
         && own.phase() != Phase.STOPPED
@@ -64,7 +63,6 @@ final class Halt {
    * member runs again.
    */
   void answered(Report answer, long sentAt) {
-    final Rank rank = answer.rank();
     final boolean isListed =
         answer.members().stream()
             .anyMatch(one -> one.id() == own.id() && one.peerUrls().contains(around.self().url()));
@@ -73,7 +71,7 @@ final class Halt {
         && isListed
         && sentAt - since >= 0
         && seniority.compareRecovery(answer) == 0
-        && (rank == null || rank.reign() != seniority.reign())) {
+        && answer.rank().reign() != seniority.reign()) {
       seniority.leaveReign();
       own.goOn();
     }

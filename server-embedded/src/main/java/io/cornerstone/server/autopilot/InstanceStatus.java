@@ -1,14 +1,11 @@
 package io.cornerstone.server.autopilot;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Holds what an instance shows to its application and its operator.
  *
  * @param obstacle why it is not ready; empty if it is
- * @param tolerance null if the leader runs 0.3.0 or earlier
  */
-public record InstanceStatus(String obstacle, Targets targets, @Nullable Tolerance tolerance) {
+public record InstanceStatus(String obstacle, Targets targets, Tolerance tolerance) {
   public static final InstanceStatus STARTING =
       new InstanceStatus("the instance is starting", Targets.NONE, Tolerance.NO_LEADER);
 

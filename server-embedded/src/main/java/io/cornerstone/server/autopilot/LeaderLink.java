@@ -109,8 +109,7 @@ final class LeaderLink {
     return last == null ? Targets.NONE : last.reply().targets();
   }
 
-  /** Returns the failure tolerance, or null if the leader's release does not report it. */
-  @Nullable Tolerance tolerance(long now) {
+  Tolerance tolerance(long now) {
     return last != null && hasLeader(now) ? last.reply().tolerance() : Tolerance.NO_LEADER;
   }
 

@@ -36,10 +36,7 @@ final class LeaderReplies {
     if (contacts.isDuplicate(asker)) {
       return toDuplicate(asker, now);
     }
-    final Standing standing = standing(asker, now);
-    // The flag makes a leaver of 0.2.0 wait through a change of the leader.
-    final boolean isWorthWaiting = standing != Standing.DISMISSED;
-    return reply(asker.id(), standing, isWorthWaiting);
+    return reply(asker.id(), standing(asker, now));
   }
 
   /**
@@ -53,9 +50,7 @@ final class LeaderReplies {
             .filter(original -> original.isServing() || !asker.state().isMember())
             .isPresent();
     return reply(
-        isCopy ? asker.id() : LeaderReply.NOBODY,
-        isCopy ? Standing.REMOVED : Standing.WAITING,
-        true);
+        isCopy ? asker.id() : LeaderReply.NOBODY, isCopy ? Standing.REMOVED : Standing.WAITING);
   }
 
   private Standing standing(Report asker, long now) {
@@ -95,13 +90,10 @@ final class LeaderReplies {
         && contacts.wasKnownAt(asker.id(), now - timing.dead());
   }
 
-  /** An instance of an earlier release does not tell, and would not understand another answer. */
   private boolean mayBeFromBeforeRecovery(Report asker) {
     final Contacts.Contact self = contacts.of(roster.self());
-    final Rank own = self == null ? null : self.report().rank();
-    final Rank other = asker.rank();
-    return other == null
-        || (own != null && own.lineage().recoveredAt() > other.lineage().recoveredAt());
+    return self != null
+        && self.report().rank().lineage().recoveredAt() > asker.rank().lineage().recoveredAt();
   }
 
   private boolean isListed(long id) {
@@ -151,23 +143,15 @@ final class LeaderReplies {
         && roster.voters().stream().noneMatch(roster::isHeld);
   }
 
-  private LeaderReply reply(long about, Standing standing, boolean isWorthWaiting) {
+  private LeaderReply reply(long about, Standing standing) {
     final List<MemberInfo> preferred =
         roster.staying().stream()
             .filter(voter -> roster.silence(voter) <= timing.fresh() && !roster.isCatchingUp(voter))
             .filter(voter -> !voter.clientUrls().isEmpty())
             .toList();
     final List<MemberInfo> serving = preferred.isEmpty() ? roster.voters() : preferred;
-    final List<String> clientUrls =
-        serving.stream().flatMap(voter -> voter.clientUrls().stream()).toList();
     return new LeaderReply(
-        about,
-        standing,
-        roster.view().founders(),
-        clientUrls,
-        isWorthWaiting,
-        targets(serving),
-        roster.tolerance());
+        about, standing, roster.view().founders(), targets(serving), roster.tolerance());
   }
 
   private Targets targets(List<MemberInfo> serving) {

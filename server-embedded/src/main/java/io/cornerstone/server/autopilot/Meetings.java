@@ -56,24 +56,21 @@ final class Meetings {
   private final Map<Long, Meeting> byReign = new TreeMap<>();
   private final Set<String> hints = new TreeSet<>(); // Leaders that other instances have named.
 
-  private LeaderView view;
   private long views;
   private long revision;
   private long lookedAt;
 
-  Meetings(Surroundings around, Verdicts verdicts, Notices notices, LeaderView view, long now) {
+  Meetings(Surroundings around, Verdicts verdicts, Notices notices, long now) {
     this.around = around;
     this.timing = around.timing();
     this.verdicts = verdicts;
     this.seniority = verdicts.seniority();
     this.notices = notices;
-    this.view = view;
     this.lookedAt = now;
   }
 
   /** A quorum has confirmed this leader. The view was requested after the last one had arrived. */
-  void confirmed(LeaderView next, long nextRevision) {
-    view = next;
+  void confirmed(long nextRevision) {
     views++;
     revision = nextRevision;
   }
@@ -116,15 +113,14 @@ final class Meetings {
       return;
     }
     final Rank rank = other.rank();
-    if (rank != null && rank.bid() != null) {
+    if (rank.bid() != null) {
       met(other, rank, now);
       return;
     }
     byReign.values().removeIf(meeting -> meeting.other.run() == other.run());
     final boolean isOfAnotherCluster =
-        rank != null
-            && (other.clusterId() != verdicts.own().clusterId()
-                || !rank.lineage().equals(seniority.lineage()));
+        other.clusterId() != verdicts.own().clusterId()
+            || !rank.lineage().equals(seniority.lineage());
     if (isOfAnotherCluster
         && !other.leaderUrl().isEmpty()
         && !seniority.followsThisLeader(other)
@@ -174,8 +170,8 @@ final class Meetings {
   /** Returns the bid for the answer to a call that {@link #heard} has handled. */
   @Nullable Bid answerTo(Report caller, long now) {
     final Rank rank = caller.rank();
-    final Meeting meeting = rank == null || rank.bid() == null ? null : byReign.get(rank.reign());
-    if (rank == null || meeting == null || !isWilling(meeting)) {
+    final Meeting meeting = rank.bid() == null ? null : byReign.get(rank.reign());
+    if (meeting == null || !isWilling(meeting)) {
       return bid(Step.APART);
     }
     if (Objects.requireNonNull(rank.bid()).step() != Step.OFFER
@@ -205,7 +201,7 @@ final class Meetings {
     byReign.values().stream()
         .filter(one -> one.other.url().equals(url))
         .forEach(one -> one.isOffered = false);
-    if (meeting == null || rank == null || asked == null || asked.reign() != seniority.reign()) {
+    if (meeting == null || rank == null || asked.reign() != seniority.reign()) {
       return false;
     }
     final Bid own = asked.bid();
@@ -238,12 +234,6 @@ final class Meetings {
     }
     if (!around.survey().leadsToClusterOf(other)) {
       return "the addresses of this instance do not lead to the other cluster";
-    }
-    for (MemberInfo voter : MemberInfo.voters(view.members())) {
-      final Contacts.Contact contact = around.contacts().of(voter.id());
-      if (contact != null && contact.report().rank() == null) {
-        return contact.report().url() + " runs a release before 0.5.0";
-      }
     }
     return "";
   }

@@ -66,7 +66,7 @@ final class Notices {
   /** Warns of a second cluster, unless the leaders may still settle which of the two goes on. */
   void foreignCluster(long own, Report other, long now) {
     final long since = foreignSince.computeIfAbsent(other.clusterId(), id -> now);
-    final boolean maySettle = other.rank() != null && now - since <= timing.leave();
+    final boolean maySettle = now - since <= timing.leave();
     if (!maySettle && foreignClusters.add(other.clusterId())) {
       effects.warn(
           ("two clusters have met and stay apart: this instance belongs to %x, but %s to %x; for"

@@ -209,13 +209,6 @@ final class Recovery {
    */
   private static Optional<RecoveryResult> unusable(List<Report> holders, Report current) {
     for (Report other : holders) {
-      if (other.isLegacy()) {
-        return Optional.of(
-            RecoveryResult.refusal(
-                other.url()
-                    + " runs 0.2.0 and may have a newer log: upgrade it with its data, restart it"
-                    + " with force-new-cluster, or stop it"));
-      }
       if (other.log().isNewerThan(current.log())) {
         return Optional.of(
             RecoveryResult.refusal(
@@ -277,7 +270,7 @@ final class Recovery {
 
   private static boolean isBetter(Report other, Report own) {
     if (!own.hasWorkingMember()) {
-      return !other.isLegacy();
+      return true;
     }
     final boolean winsTie =
         other.log().equals(own.log()) && other.isRecovering() && other.id() < own.id();
@@ -285,7 +278,7 @@ final class Recovery {
   }
 
   private static boolean hasStarted(Report report) {
-    return report.isLegacy() ? !report.members().isEmpty() : report.log().isKnown();
+    return report.log().isKnown();
   }
 
   /**

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * @param members the members that its own member has applied; empty without a member
  * @param request what the caller asks a vote on
  * @param reply the answer of a leader to an instance of its cluster or of none; else null
- * @param details null from an instance of 0.2.0
  */
 public record Report(
     Profile profile,
@@ -20,7 +19,7 @@ public record Report(
     List<MemberInfo> members,
     PaxosRequest request,
     @Nullable LeaderReply reply,
-    @Nullable Details details) {
+    Details details) {
   public Report {
     members = List.copyOf(members);
   }
@@ -42,14 +41,13 @@ public record Report(
   }
 
   /**
-   * Holds the fields that were added in 0.3.0 and later.
+   * Holds what the instance knows of its leader, its log and its cluster's rank.
    *
    * @param leaderUrl the leader that has answered it lately; empty if none has
    * @param isRecovering whether it was asked to recover from a lost majority
    * @param isToSeed whether this is a call to one of the caller's configured addresses
    * @param news the number of the leader's {@link News}: in its answer the current one, and in a
    *     call the one after which the caller wants the answer
-   * @param rank null from an instance before 0.5.0
    */
   public record Details(
       String leaderUrl,
@@ -58,12 +56,7 @@ public record Report(
       boolean isToSeed,
       long news,
       Fitness fitness,
-      @Nullable Rank rank) {
-    /** Returns these details with the fields that were added in 0.5.0. */
-    public Details with(Fitness otherFitness, @Nullable Rank otherRank) {
-      return new Details(leaderUrl, log, isRecovering, isToSeed, news, otherFitness, otherRank);
-    }
-  }
+      Rank rank) {}
 
   /** Whether this is a call whose answer may wait for up to {@link Timing#rest}. */
   public boolean awaitsNews() {
@@ -81,42 +74,35 @@ public record Report(
   }
 
   long news() {
-    return details == null ? News.NONE : details.news();
-  }
-
-  /** Returns this report with another state. */
-  Report with(InstanceState other) {
-    return new Report(profile, other, condition, isLeaving, members, request, reply, details);
+    return details.news();
   }
 
   /** Returns this report with a leader's bid, if there is one. */
   Report with(Rank.@Nullable Bid bid) {
-    final Rank rank = rank();
-    if (bid == null || details == null || rank == null) {
+    if (bid == null) {
       return this;
     }
-    final Details next = details.with(details.fitness(), rank.with(bid));
+    final Details next =
+        new Details(
+            leaderUrl(), log(), isRecovering(), isToSeed(), news(), fitness(), rank().with(bid));
     return new Report(profile, state, condition, isLeaving, members, request, reply, next);
   }
 
-  @Nullable Rank rank() {
-    return details == null ? null : details.rank();
+  Rank rank() {
+    return details.rank();
   }
 
   Rank.@Nullable Bid bid() {
-    final Rank rank = rank();
-    return rank == null ? null : rank.bid();
+    return rank().bid();
   }
 
   boolean isStopped() {
-    final Rank rank = rank();
-    return rank != null && rank.isStopped();
+    return rank().isStopped();
   }
 
-  /** Whether its cluster has had no break. Earlier releases only tell that it has served once. */
+  /** Whether its cluster has had no break. */
   boolean hasServedLately() {
-    final Rank rank = rank();
-    return rank == null ? isServing() : rank.isUnbroken();
+    return rank().isUnbroken();
   }
 
   Claim claim() {
@@ -128,10 +114,6 @@ public record Report(
         : Claim.RUNS_MEMBER;
   }
 
-  boolean isLegacy() {
-    return details == null;
-  }
-
   boolean isServing() {
     return condition == Condition.SERVING;
   }
@@ -141,33 +123,29 @@ public record Report(
     return state.isMember() && condition != Condition.BROKEN;
   }
 
-  /** Whether its cluster has a leader. An instance of 0.2.0 only tells that it has had one. */
+  /** Whether its cluster has a leader. */
   boolean hasLeader() {
-    return reply != null || (details == null ? isServing() : !details.leaderUrl().isEmpty());
+    return reply != null || !leaderUrl().isEmpty();
   }
 
   String leaderUrl() {
-    return details == null ? "" : details.leaderUrl();
+    return details.leaderUrl();
   }
 
   LogEnd log() {
-    return details == null ? LogEnd.UNKNOWN : details.log();
+    return details.log();
   }
 
   Fitness fitness() {
-    return details == null ? Fitness.FIT : details.fitness();
+    return details.fitness();
   }
 
   boolean isRecovering() {
-    return details != null && details.isRecovering();
+    return details.isRecovering();
   }
 
-  /**
-   * Whether the caller may have this address among its configured ones. An instance of 0.2.0 does
-   * not tell, so that holds for all its calls.
-   */
-  boolean mayBeToSeed() {
-    return details == null || details.isToSeed();
+  boolean isToSeed() {
+    return details.isToSeed();
   }
 
   boolean isBound() {

@@ -73,9 +73,7 @@ final class Resumption {
       if (rival.clusterId() == own.clusterId()) {
         return true; // This data is from before a recovery.
       }
-      if (rival.hasLeader()
-          && rival.rank() != null
-          && verdicts.isSameApplication(around.self(), rival)) {
+      if (rival.hasLeader() && verdicts.isSameApplication(around.self(), rival)) {
         return true; // This cluster would serve for a moment, meet the other one, and stop.
       }
     }

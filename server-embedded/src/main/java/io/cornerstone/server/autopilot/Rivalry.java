@@ -38,9 +38,9 @@ final class Rivalry {
     seniority.leads(view, now);
     if (meetings == null || term != view.term()) {
       term = view.term();
-      meetings = new Meetings(around, verdicts, notices, view, now);
+      meetings = new Meetings(around, verdicts, notices, now);
     }
-    meetings.confirmed(view, revision);
+    meetings.confirmed(revision);
   }
 
   /** This instance's member does not lead. */
@@ -142,7 +142,7 @@ final class Rivalry {
   private boolean competesWithOwnLeader(Report leader, long now) {
     final Rank rank = leader.rank();
     final LeaderLink link = around.link();
-    if (rank == null || rank.bid() == null || leader.url().equals(link.url(now))) {
+    if (rank.bid() == null || leader.url().equals(link.url(now))) {
       return false;
     }
     return rank.lineage().equals(seniority.lineage()) ? link.isSteady(now) : link.hasLeader(now);
@@ -168,7 +168,7 @@ final class Rivalry {
     if (!own.state().isMember() || (isListed && standing != Standing.REMOVED)) {
       seniority.follows(leader, now);
     } else if (!isListed && (standing == Standing.REMOVED || standing == Standing.STRANGER)) {
-      if (leader.rank() != null && leader.bid() == null) {
+      if (leader.bid() == null) {
         return false; // A new leader does not know its lineage for a moment.
       }
       if (standing == Standing.STRANGER || seniority.hasServedBeside(leader)) {

@@ -2,7 +2,6 @@ package io.cornerstone.server.autopilot;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * Keeps the {@link Rank} of an instance's cluster across changes of the leader.
@@ -80,13 +79,10 @@ final class Seniority {
   private void settle(List<MemberInfo> voters, long now) {
     final List<Rank> ranks = new ArrayList<>(List.of(rank(now)));
     for (MemberInfo voter : voters) {
-      // A voter of an earlier release knows no rank, but it counts towards the majority.
       contacts
           .fresh(voter.id(), now)
           .filter(one -> one.id() != own.id() && followsThisLeader(one))
-          .map(
-              one ->
-                  one.rank() == null ? new Rank(0, lineage, Rank.BROKEN, false, null) : one.rank())
+          .map(Report::rank)
           .ifPresent(ranks::add);
     }
     if (ranks.size() <= voters.size() / 2) {
@@ -110,22 +106,17 @@ final class Seniority {
 
   /** Whether an instance has this one as its leader. */
   boolean followsThisLeader(Report other) {
-    final Rank rank = other.rank();
-    return rank == null
-        ? other.clusterId() == own.clusterId() && other.leaderUrl().equals(self.url())
-        : rank.reign() == ownReign;
+    return other.rank().reign() == ownReign;
   }
 
   /** This instance has the same history as the leader that has just answered it. */
   void follows(Report leader, long now) {
     forgetFormerCluster();
     final Rank rank = leader.rank();
-    reign = rank == null ? 0 : rank.reign();
+    reign = rank.reign();
     touch(now);
-    if (rank != null && rank.bid() != null) {
+    if (rank.bid() != null) {
       adopt(rank.lineage(), rank.served(), now);
-    } else if (rank == null && !hasServed) {
-      adopt(lineage, 0, now); // A leader of an earlier release does not count the time.
     }
   }
 
@@ -141,15 +132,14 @@ final class Seniority {
    * than this one, a negative number for an earlier one, and else 0.
    */
   int compareRecovery(Report other) {
-    final Rank rank = other.rank();
-    return rank == null ? 0 : Long.compare(rank.lineage().recoveredAt(), lineage.recoveredAt());
+    return Long.compare(other.rank().lineage().recoveredAt(), lineage.recoveredAt());
   }
 
   /** Whether this instance's member may hold writes that it has confirmed beside this leader. */
   boolean hasServedBeside(Report leader) {
     return leader.bid() != null
         && ((hasServedBesideRecovery && compareRecovery(leader) > 0)
-            || lineage.hasResumedBeside(Objects.requireNonNull(leader.rank()).lineage()));
+            || lineage.hasResumedBeside(leader.rank().lineage()));
   }
 
   /**
@@ -158,7 +148,7 @@ final class Seniority {
    */
   boolean isOfAnotherLineage(Report leader) {
     final Rank rank = leader.rank();
-    if (rank == null || rank.lineage().equals(lineage)) {
+    if (rank.lineage().equals(lineage)) {
       return false;
     }
     // A data directory may have no stored lineage.
@@ -170,7 +160,7 @@ final class Seniority {
     return isUnbroken(now)
         || contacts.of(own.clusterId(), timing.fresh(), now).stream()
             .map(Report::rank)
-            .anyMatch(rank -> rank != null && rank.isUnbroken() && rank.lineage().equals(lineage));
+            .anyMatch(rank -> rank.isUnbroken() && rank.lineage().equals(lineage));
   }
 
   /** This instance's member has become the only voter. */

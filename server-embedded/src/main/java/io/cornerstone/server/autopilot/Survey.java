@@ -3,7 +3,6 @@ package io.cornerstone.server.autopilot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -98,7 +97,7 @@ final class Survey {
   }
 
   void called(Report caller, long now) {
-    if (caller.mayBeToSeed()) {
+    if (caller.isToSeed()) {
       callers.put(caller.url(), new Sighting(caller, now));
     }
   }
@@ -131,12 +130,12 @@ final class Survey {
 
   /** Whether a seed is this instance, or has answered as one that has the same leader. */
   boolean leadsToClusterOf(Report other) {
-    final long reign = Objects.requireNonNull(other.rank()).reign();
+    final long reign = other.rank().reign();
     return isSeed(other.url())
         || last.values().stream()
             .flatMap(Optional::stream)
             .map(Report::rank)
-            .anyMatch(rank -> rank != null && rank.reign() == reign);
+            .anyMatch(rank -> rank.reign() == reign);
   }
 
   /** Returns the other instances at the seeds, and those that have this one among theirs. */

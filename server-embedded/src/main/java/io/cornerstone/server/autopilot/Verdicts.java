@@ -19,7 +19,7 @@ record Verdicts(Affiliation own, Survey survey, Seniority seniority) {
     if (other.clusterId() != own.clusterId()) {
       return Verdict.ANOTHER_CLUSTER;
     }
-    // A voter can miss the time of a recovery, for example if it has joined under an old leader.
+    // A voter can miss the time of a recovery, for example if its directory has no stored lineage.
     // The members of the recovered cluster list it then.
     return seniority.compareRecovery(other) > 0 && !MemberInfo.contains(other.members(), own.id())
         ? Verdict.ANOTHER_CLUSTER

@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * The files {@code instance.lineage} and {@code instance.stopped}, which hold what an instance
- * knows about second clusters. Earlier releases ignore them. Each file names the cluster or the
- * member that it is about, so it has no effect on other data that is later put into the directory.
+ * knows about second clusters. Each file names the cluster or the member that it is about, so it
+ * has no effect on other data that is later put into the directory.
  */
 record RankFiles(InstanceFiles files) {
   private static final ServerLog log = ServerLog.of(AutopilotLoop.class);

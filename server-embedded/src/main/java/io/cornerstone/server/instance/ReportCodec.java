@@ -26,15 +26,15 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalInt;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of reports and instance states: the fields in the order of their records, as {@link
- * DataOutputStream} writes them, and lists after their length. Readers of a report ignore bytes
- * after its end, so that later programs can add fields; the cluster name, the details and the
- * location are such fields.
+ * The bytes of reports and instance states: the fields as {@link DataOutputStream} writes them, and
+ * lists after their length. Readers find a field by its position, so none may be moved or left out.
+ * They ignore bytes after the end of a report, so that later programs can add fields.
+ *
+ * <p>A leader's reply is written in three parts, between the other fields of its report. The first
+ * part ends with two unused fields, a list of texts and a flag.
  *
  * <p>The stored form of a bootstrap configuration has no field for the {@link Origin}. That is in a
  * field which is otherwise empty: the client URLs of the first founder.
@@ -52,6 +52,10 @@ public final class ReportCodec {
   private interface Reader<T> {
     T read(DataInputStream in) throws IOException;
   }
+
+  private record ReplyHead(long about, LeaderReply.Standing standing, List<MemberInfo> founders) {}
+
+  private record ReplyBody(Targets targets, int voters, int hosts) {}
 
   public static byte[] encode(Report report) {
     return bytes(report, ReportCodec::writeReport);
@@ -76,19 +80,18 @@ public final class ReportCodec {
     final boolean isLeaving = in.readBoolean();
     final List<MemberInfo> members = readList(in, ReportCodec::readMember);
     final PaxosRequest request = readRequest(in);
-    final LeaderReply plain = in.readBoolean() ? readReply(in) : null;
-    final boolean hasDetails = in.available() > 0;
-    final String clusterName = hasDetails ? in.readUTF() : "";
-    final Report.Details earlier = hasDetails ? readDetails(in) : null;
-    final boolean hasLocation = in.available() > 0;
-    final Location location = hasLocation ? readLocation(in) : Location.UNKNOWN;
-    final boolean servesClients = hasLocation && in.readBoolean();
-    final LeaderReply added = hasLocation && plain != null ? readAdditions(in, plain) : plain;
-    final boolean hasFitness = in.available() > 0;
-    final Fitness fitness = hasFitness ? readEnum(in, Fitness.values()) : Fitness.FIT;
-    final LeaderReply reply = hasFitness && added != null ? readZones(in, added) : added;
-    final Rank rank = in.available() > 0 ? readRank(in) : null;
-    final Report.Details details = earlier == null ? null : earlier.with(fitness, rank);
+    final ReplyHead head = in.readBoolean() ? readReplyHead(in) : null;
+    final String clusterName = in.readUTF();
+    final String leaderUrl = in.readUTF();
+    final LogEnd log = new LogEnd(in.readLong(), in.readLong());
+    final boolean isRecovering = in.readBoolean();
+    final boolean isToSeed = in.readBoolean();
+    final long news = in.readLong();
+    final Location location = new Location(in.readUTF(), in.readUTF(), in.readBoolean());
+    final boolean servesClients = in.readBoolean();
+    final ReplyBody body = head == null ? null : readReplyBody(in);
+    final Fitness fitness = readEnum(in, Fitness.values());
+    final LeaderReply reply = head == null || body == null ? null : reply(head, body, in.readInt());
     return new Report(
         new Profile(run, name, url, voters, mayForm, clusterName, location, servesClients),
         state,
@@ -97,7 +100,7 @@ public final class ReportCodec {
         members,
         request,
         reply,
-        details);
+        new Report.Details(leaderUrl, log, isRecovering, isToSeed, news, fitness, readRank(in)));
   }
 
   static InstanceState state(byte[] bytes) throws IOException {
@@ -141,30 +144,28 @@ public final class ReportCodec {
     final LeaderReply reply = report.reply();
     out.writeBoolean(reply != null);
     if (reply != null) {
-      out.writeLong(reply.about());
-      writeEnum(out, reply.standing(), LeaderReply.Standing.values());
-      writeList(out, reply.founders(), ReportCodec::writeMember);
-      writeList(out, reply.clientUrls(), DataOutputStream::writeUTF);
-      out.writeBoolean(reply.isWorthWaiting());
+      writeReplyHead(out, reply);
     }
     final Report.Details details = report.details();
-    if (details != null) {
-      out.writeUTF(profile.clusterName());
-      out.writeUTF(details.leaderUrl());
-      out.writeLong(details.log().term());
-      out.writeLong(details.log().index());
-      out.writeBoolean(details.isRecovering());
-      out.writeBoolean(details.isToSeed());
-      writeAdditions(out, details.news(), profile, reply);
-      writeEnum(out, details.fitness(), Fitness.values()); // The rest is from 0.5.0.
-      if (reply != null) {
-        out.writeInt(Objects.requireNonNull(reply.tolerance()).zones().orElse(NO_ZONES));
-      }
-      final Rank rank = details.rank();
-      if (rank != null) {
-        writeRank(out, rank);
-      }
+    out.writeUTF(profile.clusterName());
+    out.writeUTF(details.leaderUrl());
+    out.writeLong(details.log().term());
+    out.writeLong(details.log().index());
+    out.writeBoolean(details.isRecovering());
+    out.writeBoolean(details.isToSeed());
+    out.writeLong(details.news());
+    out.writeUTF(profile.location().host());
+    out.writeUTF(profile.location().zone());
+    out.writeBoolean(profile.location().isLoopback());
+    out.writeBoolean(profile.servesClients());
+    if (reply != null) {
+      writeReplyBody(out, reply);
     }
+    writeEnum(out, details.fitness(), Fitness.values());
+    if (reply != null) {
+      out.writeInt(reply.tolerance().zones().orElse(NO_ZONES));
+    }
+    writeRank(out, details.rank());
   }
 
   private static void writeRank(DataOutputStream out, Rank rank) throws IOException {
@@ -193,68 +194,44 @@ public final class ReportCodec {
             : null);
   }
 
-  /** The fields that were added in 0.4.0. */
-  private static void writeAdditions(
-      DataOutputStream out, long news, Profile profile, @Nullable LeaderReply reply)
-      throws IOException {
-    final Location location = profile.location();
-    out.writeLong(news);
-    out.writeUTF(location.host());
-    out.writeUTF(location.zone());
-    out.writeBoolean(location.isLoopback());
-    out.writeBoolean(profile.servesClients());
-    if (reply != null) {
-      final Tolerance tolerance = Objects.requireNonNull(reply.tolerance());
-      writeList(out, reply.targets().peerUrls(), DataOutputStream::writeUTF);
-      writeList(out, reply.targets().clientUrls(), DataOutputStream::writeUTF);
-      out.writeInt(tolerance.voters());
-      out.writeInt(tolerance.hosts());
-    }
+  private static void writeReplyHead(DataOutputStream out, LeaderReply reply) throws IOException {
+    out.writeLong(reply.about());
+    writeEnum(out, reply.standing(), LeaderReply.Standing.values());
+    writeList(out, reply.founders(), ReportCodec::writeMember);
+    out.writeInt(0); // The unused list is empty.
+    out.writeBoolean(true); // The unused flag.
   }
 
-  private static LeaderReply readAdditions(DataInputStream in, LeaderReply plain)
-      throws IOException {
-    return plain.with(
-        new Targets(readTexts(in), readTexts(in)), new Tolerance(in.readInt(), in.readInt()));
+  private static ReplyHead readReplyHead(DataInputStream in) throws IOException {
+    final ReplyHead head =
+        new ReplyHead(
+            in.readLong(),
+            readEnum(in, LeaderReply.Standing.values()),
+            readList(in, ReportCodec::readMember));
+    readTexts(in); // The unused list, which another release may fill.
+    in.readBoolean(); // The unused flag.
+    return head;
   }
 
-  private static LeaderReply readZones(DataInputStream in, LeaderReply reply) throws IOException {
-    final Tolerance known = Objects.requireNonNull(reply.tolerance());
-    final int zones = in.readInt();
-    return zones == NO_ZONES
-        ? reply
-        : reply.with(
-            reply.targets(), new Tolerance(known.voters(), known.hosts(), OptionalInt.of(zones)));
+  private static void writeReplyBody(DataOutputStream out, LeaderReply reply) throws IOException {
+    writeList(out, reply.targets().peerUrls(), DataOutputStream::writeUTF);
+    writeList(out, reply.targets().clientUrls(), DataOutputStream::writeUTF);
+    out.writeInt(reply.tolerance().voters());
+    out.writeInt(reply.tolerance().hosts());
   }
 
-  private static Location readLocation(DataInputStream in) throws IOException {
-    return new Location(in.readUTF(), in.readUTF(), in.readBoolean());
+  private static ReplyBody readReplyBody(DataInputStream in) throws IOException {
+    return new ReplyBody(new Targets(readTexts(in), readTexts(in)), in.readInt(), in.readInt());
   }
 
-  private static Report.Details readDetails(DataInputStream in) throws IOException {
-    return new Report.Details(
-        in.readUTF(),
-        new LogEnd(in.readLong(), in.readLong()),
-        in.readBoolean(),
-        in.readBoolean(),
-        in.available() > 0 ? in.readLong() : 0,
-        Fitness.FIT,
-        null);
-  }
-
-  private static LeaderReply readReply(DataInputStream in) throws IOException {
-    final long about = in.readLong();
-    final LeaderReply.Standing standing = readEnum(in, LeaderReply.Standing.values());
-    final List<MemberInfo> founders = readList(in, ReportCodec::readMember);
-    final List<String> clientUrls = readTexts(in);
+  private static LeaderReply reply(ReplyHead head, ReplyBody body, int zones) {
+    final Tolerance tolerance =
+        new Tolerance(
+            body.voters(),
+            body.hosts(),
+            zones == NO_ZONES ? OptionalInt.empty() : OptionalInt.of(zones));
     return new LeaderReply(
-        about,
-        standing,
-        founders,
-        clientUrls,
-        in.readBoolean(),
-        new Targets(List.of(), clientUrls),
-        null);
+        head.about(), head.standing(), head.founders(), body.targets(), tolerance);
   }
 
   private static void writeState(DataOutputStream out, InstanceState state) throws IOException {

@@ -2,7 +2,6 @@ package io.cornerstone.server.autopilot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.client.fake.TestSeeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -28,16 +27,6 @@ class BindingTest extends Instances {
     pass(1);
     assertThat(clusters()).hasSize(1).doesNotContain(0L);
     assertThat(first.state.cluster().origin()).isEqualTo(new Origin(1000, ""));
-  }
-
-  @Test
-  void aFounderOfTheLastReleaseRulesOutAnOrigin() {
-    final Instance first = empty("a");
-    empty("b");
-    new Instance("c", true, InstanceState.blank(new Random(TestSeeds.vary(3)))).isLegacy = true;
-    pass(3);
-    assertThat(first.state.cluster().exists()).isTrue();
-    assertThat(first.state.cluster().origin()).isEqualTo(Origin.NONE);
   }
 
   @Test

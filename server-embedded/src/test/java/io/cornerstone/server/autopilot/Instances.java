@@ -44,7 +44,6 @@ abstract class Instances {
     boolean dropsCalls; // It can call the others, but they cannot call it.
     boolean hasOtherSecret;
     String cannotCall = ""; // A URL.
-    boolean isLegacy; // Its reports lack what 0.2.0 does not send.
     private @Nullable LeaderView view;
 
     Instance(String url, boolean mayForm, InstanceState state) {
@@ -93,20 +92,6 @@ abstract class Instances {
       return view == null ? Optional.empty() : autopilot.leads(view, 1, now);
     }
 
-    private Report sent(Report r) {
-      return isLegacy
-          ? new Report(
-              r.profile(),
-              r.state(),
-              r.condition(),
-              r.isLeaving(),
-              r.members(),
-              r.request(),
-              r.reply(),
-              null)
-          : r;
-    }
-
     @Override
     public void save(InstanceState next) {
       state = next;
@@ -130,12 +115,11 @@ abstract class Instances {
     }
 
     private void call(String url, @Nullable Instance called, Report report) {
-      final Report answer = called == null ? null : called.autopilot.called(sent(report), now);
-      if (called != null && answer != null && called.sent(answer).isNoNewsTo(report)) {
+      final Report answer = called == null ? null : called.autopilot.called(report, now);
+      if (called != null && answer != null && answer.isNoNewsTo(report)) {
         waiting.add(() -> awaitNews(url, called, report));
       } else {
-        autopilot.answered(
-            url, report, called == null || answer == null ? null : called.sent(answer), now);
+        autopilot.answered(url, report, answer, now);
       }
     }
 

@@ -30,9 +30,6 @@ final class ModelHost implements Effects {
   String clusterName = "shop";
   boolean runsMember;
 
-  /** If this is false, its reports lack what 0.4.0 does not send. */
-  boolean sendsRank = true;
-
   /** Its member takes no part in Raft, and does not notice that it has lost the leadership. */
   boolean isMemberFrozen;
 
@@ -151,21 +148,7 @@ final class ModelHost implements Effects {
 
   @Override
   public void ask(String to, Report report) {
-    site.call(this, to, sent(report));
-  }
-
-  /** Returns a report as the others get it. */
-  Report sent(Report r) {
-    final Report.Details details = Objects.requireNonNull(r.details());
-    return new Report(
-        r.profile(),
-        r.state(),
-        r.condition(),
-        r.isLeaving(),
-        r.members(),
-        r.request(),
-        r.reply(),
-        sendsRank ? details : details.with(details.fitness(), null));
+    site.call(this, to, report);
   }
 
   @Override

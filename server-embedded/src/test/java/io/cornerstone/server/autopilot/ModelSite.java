@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.TreeMap;
@@ -175,8 +174,7 @@ final class ModelSite {
       }
     }
 
-    private void end(long delay, @Nullable Report made) {
-      final Report answer = made == null ? null : Objects.requireNonNull(hosts.get(to)).sent(made);
+    private void end(long delay, @Nullable Report answer) {
       after(
           delay,
           () -> {

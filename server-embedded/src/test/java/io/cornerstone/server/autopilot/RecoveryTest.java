@@ -363,15 +363,6 @@ class RecoveryTest extends Instances {
   }
 
   @Test
-  void aBlankLearnerDoesNotRecoverBesideALegacyVoter() {
-    member("a", 7, 1).runs(members(), new LogEnd(2, 5000), 0).isLegacy = true;
-    final Instance learner = member("b", 7, 4).runs(members(), new LogEnd(0, 0), 0);
-    learner.autopilot.recover(COMMAND, now);
-    pass(12);
-    assertThat(learner.actions).doesNotContain("recover");
-  }
-
-  @Test
   void aReplacedVoterDoesNotCountAMajority() {
     final Instance replaced = member("a", 7, 1).runs(members(), LOG, 0);
     member("b", 7, 2)

@@ -149,23 +149,6 @@ class TwoClustersTest extends ModelClusters {
     assertBothWarn(old, young);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aVoterOfAnEarlierReleaseSuspendsTheRuleUntilItsUpgrade(boolean isInTheOld) {
-    final List<ModelHost> old = form("a");
-    final List<ModelHost> young = form("b");
-    final ModelHost earlier = followers(isInTheOld ? old : young).get(0);
-    earlier.sendsRank = false;
-    site.pass(2);
-    showAll();
-    site.pass(60);
-    assertBothWarn(old, young);
-
-    earlier.sendsRank = true;
-    site.pass(10);
-    assertGoesOn(old, young);
-  }
-
   /** The leaders crash at random moments of the meeting, and each cluster may look the older. */
   @Test
   void ofClustersOfTheSameAgeExactlyOneGoesOn() {

@@ -8,10 +8,12 @@ import io.cornerstone.server.FreePorts;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.autopilot.Fitness;
 import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.Lineage;
 import io.cornerstone.server.autopilot.Location;
 import io.cornerstone.server.autopilot.LogEnd;
 import io.cornerstone.server.autopilot.PaxosRequest;
 import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.Rank;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.instance.Host;
 import io.cornerstone.server.peer.EventLoops;
@@ -47,7 +49,14 @@ class ReportCallsIT {
           List.of(),
           PaxosRequest.NONE,
           null,
-          new Report.Details("http://b:1", new LogEnd(2, 9), true, false, 0, Fitness.FIT, null));
+          new Report.Details(
+              "http://b:1",
+              new LogEnd(2, 9),
+              true,
+              false,
+              0,
+              Fitness.FIT,
+              new Rank(0, Lineage.UNKNOWN, Rank.BROKEN, false, null)));
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final EventLoops loops = EventLoops.start("caller");

@@ -7,10 +7,12 @@ import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.autopilot.Fitness;
 import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.Lineage;
 import io.cornerstone.server.autopilot.Location;
 import io.cornerstone.server.autopilot.LogEnd;
 import io.cornerstone.server.autopilot.PaxosRequest;
 import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.Rank;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.EventLoops;
@@ -169,7 +171,14 @@ class ReportStreamIT {
         List.of(),
         PaxosRequest.NONE,
         null,
-        new Report.Details("http://b:1", LogEnd.UNKNOWN, false, false, news, Fitness.FIT, null));
+        new Report.Details(
+            "http://b:1",
+            LogEnd.UNKNOWN,
+            false,
+            false,
+            news,
+            Fitness.FIT,
+            new Rank(0, Lineage.UNKNOWN, Rank.BROKEN, false, null)));
   }
 
   private final class Counter implements ServerInterceptor {

@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.autopilot.Ballot;
 import io.cornerstone.server.autopilot.BootstrapConfig;
+import io.cornerstone.server.autopilot.Fitness;
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.InstanceStatus;
+import io.cornerstone.server.autopilot.Lineage;
 import io.cornerstone.server.autopilot.Location;
+import io.cornerstone.server.autopilot.LogEnd;
 import io.cornerstone.server.autopilot.MemberInfo;
 import io.cornerstone.server.autopilot.PaxosRequest;
 import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.Rank;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.autopilot.Timing;
@@ -125,7 +129,14 @@ class AutopilotLoopTest {
             List.of(),
             PaxosRequest.NONE,
             null,
-            null);
+            new Report.Details(
+                "",
+                LogEnd.UNKNOWN,
+                false,
+                true,
+                0,
+                Fitness.FIT,
+                new Rank(0, Lineage.UNKNOWN, Rank.BROKEN, false, null)));
     final CompletableFuture<Report> answer = create(files(null)).called(caller, () -> {});
     runTasks();
     return answer.join().state().id();

@@ -1,6 +1,7 @@
 package io.cornerstone.server.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.cornerstone.server.autopilot.Fitness;
 import io.cornerstone.server.autopilot.InstanceState;
@@ -17,18 +18,28 @@ import io.cornerstone.server.autopilot.Tolerance;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 class ReportCodecTest {
-  /** The answer of a leader, as 0.4.0 writes it. That release ignores the bytes that follow. */
-  private static final String OF_0_4_0 =
+  /** A leader's answer up to the founders in its reply. */
+  private static final String HEAD =
       "00000001000000000000000100016100017500000003010000000000000005010000000000000007"
           + "00000000000000000000000000000000000000000000000000000000000000000000000000000000"
           + "00000000000000000100000000000000000000000000000000000000000000000000000000000000"
-          + "00000100000000000000060200000000000000000100016300017500000000000000020000000000"
+          + "00000100000000000000060200000000";
+
+  /** An empty list and a flag. */
+  private static final String UNUSED = "0000000001";
+
+  /** The fields from the cluster name to the tolerance of hosts. */
+  private static final String MIDDLE =
+      "00016300017500000000000000020000000000"
           + "0000090000000000000000000400016800017a000100000000000000000000000200000001";
+
+  private static final String FIT_WITHOUT_ZONES = "00ffffffff";
+  private static final String RANK =
+      "%016x%016x%016x%016x0001%016x%016x03".formatted(1, 2, 3, 4, 5, 6);
 
   private static Report answer(Fitness fitness, OptionalInt zones) {
     return new Report(
@@ -39,54 +50,48 @@ class ReportCodecTest {
         List.of(),
         PaxosRequest.NONE,
         new LeaderReply(
-            6,
-            LeaderReply.Standing.WHOLE,
-            List.of(),
-            List.of(),
-            true,
-            Targets.NONE,
-            new Tolerance(2, 1, zones)),
-        new Report.Details("u", new LogEnd(2, 9), false, false, 4, fitness, null));
+            6, LeaderReply.Standing.WHOLE, List.of(), Targets.NONE, new Tolerance(2, 1, zones)),
+        new Report.Details(
+            "u",
+            new LogEnd(2, 9),
+            false,
+            false,
+            4,
+            fitness,
+            new Rank(1, new Lineage(2, 3), 4, false, new Rank.Bid(5, 6, Rank.Step.ACCEPT))));
+  }
+
+  private static Report decode(String hex) throws IOException {
+    return ReportCodec.report(HexFormat.of().parseHex(hex));
+  }
+
+  private static void assertCoded(Report report, String hex) throws IOException {
+    assertThat(HexFormat.of().formatHex(ReportCodec.encode(report))).isEqualTo(hex);
+    assertThat(decode(hex)).isEqualTo(report);
   }
 
   @Test
-  void anInstanceOfTheReleaseIsFitAndTellsNoZones() throws IOException {
-    assertThat(ReportCodec.report(HexFormat.of().parseHex(OF_0_4_0)))
+  void eachFieldKeepsItsPosition() throws IOException {
+    assertCoded(
+        answer(Fitness.FIT, OptionalInt.empty()),
+        HEAD + UNUSED + MIDDLE + FIT_WITHOUT_ZONES + RANK);
+    assertCoded(
+        answer(Fitness.STALLED, OptionalInt.of(0)), HEAD + UNUSED + MIDDLE + "0100000000" + RANK);
+  }
+
+  @Test
+  void theUnusedFieldsAndBytesAfterTheEndMayHoldAnything() throws IOException {
+    final String oneUrlAndNoFlag = "0000000100017500";
+    assertThat(decode(HEAD + oneUrlAndNoFlag + MIDDLE + FIT_WITHOUT_ZONES + RANK + "cafe"))
         .isEqualTo(answer(Fitness.FIT, OptionalInt.empty()));
   }
 
   @Test
-  void fitnessAndZonesFollowTheFieldsOfTheRelease() throws IOException {
-    final Report stalled = answer(Fitness.STALLED, OptionalInt.of(0));
-    final Report withoutZones = answer(Fitness.ON_PROBATION, OptionalInt.empty());
-
-    assertThat(HexFormat.of().formatHex(ReportCodec.encode(stalled)))
-        .isEqualTo(OF_0_4_0 + "0100000000");
-    assertThat(ReportCodec.report(ReportCodec.encode(stalled))).isEqualTo(stalled);
-    assertThat(ReportCodec.report(ReportCodec.encode(withoutZones))).isEqualTo(withoutZones);
-  }
-
-  @Test
-  void theRankFollowsThem() throws IOException {
-    final Report plain = answer(Fitness.FIT, OptionalInt.empty());
-    final Rank rank =
-        new Rank(1, new Lineage(2, 3), 4, false, new Rank.Bid(5, 6, Rank.Step.ACCEPT));
-    final Report ranked =
-        new Report(
-            plain.profile(),
-            plain.state(),
-            plain.condition(),
-            false,
-            List.of(),
-            PaxosRequest.NONE,
-            plain.reply(),
-            Objects.requireNonNull(plain.details()).with(Fitness.FIT, rank));
-
-    assertThat(HexFormat.of().formatHex(ReportCodec.encode(ranked)))
-        .isEqualTo(
-            OF_0_4_0
-                + "00ffffffff"
-                + "%016x%016x%016x%016x0001%016x%016x03".formatted(1, 2, 3, 4, 5, 6));
-    assertThat(ReportCodec.report(ReportCodec.encode(ranked))).isEqualTo(ranked);
+  void aReportThatEndsEarlyIsRefused() {
+    final String whole = HEAD + UNUSED + MIDDLE + FIT_WITHOUT_ZONES + RANK;
+    for (int length = 0; length < whole.length(); length += 2) {
+      final String part = whole.substring(0, length);
+      assertThatIOException().isThrownBy(() -> decode(part));
+    }
   }
 }

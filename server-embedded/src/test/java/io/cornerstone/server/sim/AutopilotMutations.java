@@ -72,8 +72,8 @@ final class AutopilotMutations {
           ServerBug.ofOrchestrated(
               "a new cluster starts at the first revision",
               "autopilot/Forming.java",
-              "hasLegacy ? Origin.NONE : origin",
-              "Origin.NONE"),
+              "        origin);",
+              "Origin.NONE);"),
           ServerBug.ofOrchestrated(
               "a recovery keeps the revision",
               "datadir/SurvivorStore.java",

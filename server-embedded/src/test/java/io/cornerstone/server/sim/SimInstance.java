@@ -286,8 +286,7 @@ final class SimInstance {
 
   private Report sent(Report report) {
     state = report.state();
-    final Report.Details details = report.details();
-    isRecovering = details != null && details.isRecovering();
+    isRecovering = report.details().isRecovering();
     return report;
   }
 
