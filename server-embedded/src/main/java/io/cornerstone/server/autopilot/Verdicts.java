@@ -49,14 +49,11 @@ record Verdicts(Affiliation own, Survey survey, Seniority seniority) {
   }
 
   /**
-   * Whether an instance of another cluster certainly belongs to the same application. Two
-   * applications without a cluster name may find each other through stale records of DNS, so only a
-   * list of addresses or a shared cluster id is proof for them.
+   * Whether an instance of another cluster certainly belongs to the same application. Two empty
+   * names are equal too: an instance without a name starts only with a list of addresses, so no
+   * stale record of DNS can lead it to another application.
    */
   boolean isSameApplication(Profile self, Report other) {
-    return self.clusterName().equals(other.profile().clusterName())
-        && (!self.clusterName().isEmpty()
-            || survey.seeds().isFixed()
-            || other.clusterId() == own.clusterId());
+    return self.clusterName().equals(other.profile().clusterName());
   }
 }

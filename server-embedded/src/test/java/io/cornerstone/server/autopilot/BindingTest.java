@@ -174,10 +174,13 @@ class BindingTest extends Instances {
 
   @Test
   void addressesThatLeadToTwoLiveClustersBindToNeither() {
-    seeds = new Seeds(URLS, false); // Without names, they may be two applications, so both go on.
+    seeds = new Seeds(URLS, false);
+    clusterName = "shop";
     final Instance one = leader("a", 7);
+    clusterName = ""; // Without a name, it may be another application, so both go on.
     leader("b", 8);
     pass(3);
+    clusterName = "shop";
     final Instance newcomer = empty("c");
     pass(10);
     assertThat(newcomer.clusterId()).isZero();
@@ -343,9 +346,10 @@ class BindingTest extends Instances {
 
   @Test
   void aLargerClusterIsNotHeldBackByWhatMayBeAnotherApplication() {
-    seeds = new Seeds(URLS, false);
     leader("c", 7);
     pass(2);
+    seeds = new Seeds(URLS, false);
+    clusterName = "shop";
     final Instance a = member("a", 8, 1);
     member("b", 8, 2);
     pass(1);

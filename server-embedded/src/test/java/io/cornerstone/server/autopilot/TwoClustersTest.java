@@ -97,7 +97,7 @@ class TwoClustersTest extends ModelClusters {
   }
 
   @ParameterizedTest
-  @CsvSource({"shop, staging", "shop, ''", "'', ''"})
+  @CsvSource({"shop, staging", "shop, ''"})
   void twoApplicationsThatSeeEachOtherBothGoOn(String first, String second) {
     start("a", first);
     site.pass(15);
