@@ -10,26 +10,45 @@ import java.util.List;
  * the voters. If none of them has had a leader lately in its present process, the cluster has had a
  * break, and its time of service starts at zero. That time is measured with monotonic clocks, so a
  * machine that boots with a wrong date gains nothing.
+ *
+ * <p>A <i>reign</i> names one term of one leader process. The reign in the rank gives the state:
+ *
+ * <pre>
+ *   state       reign            entered when                        the rank
+ *   detached    none             the instance starts, recovers,      is not renewed
+ *                                changes its cluster, or leaves
+ *                                its leader's reign
+ *   following   the leader's     that leader answers                 is copied once the leader bids
+ *   collecting  its own term's   a quorum confirms it in a new term  is asked of {@link RankRule}
+ *   settled     its own term's   the rule has decided                is told to others with a bid
+ * </pre>
  */
 final class Seniority {
+  private static final long NO_REIGN = 0;
+
+  /**
+   * A term in which this instance has led.
+   *
+   * @param beganAt when a quorum first confirmed it
+   * @param isSettled whether {@link RankRule} has decided
+   */
+  private record Term(long reign, long beganAt, boolean isSettled) {}
+
   private final Affiliation own;
   private final Profile self;
   private final Timing timing;
   private final Contacts contacts;
   private final Effects effects;
 
-  private long clusterId; // The other fields describe this cluster.
-  private Lineage lineage;
-  private long reign;
-  private boolean hasServed;
-  private long servingSince;
-  private long servedAt;
-  private boolean hasServedBesideRecovery;
+  private Term lastTerm = new Term(NO_REIGN, 0, false);
 
-  // These fields describe the last term in which this instance has led.
-  private long ownReign;
-  private long firstViewAt;
-  private boolean isSettled;
+  private long clusterId; // The fields below describe this cluster.
+  private Lineage lineage;
+  private long reign = NO_REIGN;
+  private ServiceTime service = ServiceTime.NONE;
+
+  /** Whether this instance still had a leader when it saw that of a later recovery. */
+  private boolean hasServedBesideRecovery;
 
   Seniority(Affiliation own, Surroundings around, Lineage stored, Effects effects) {
     this.own = own;
@@ -44,7 +63,7 @@ final class Seniority {
   /** Returns the rank without a bid. */
   Rank rank(long now) {
     forgetFormerCluster();
-    final long served = isUnbroken(now) ? now - servingSince : Rank.BROKEN;
+    final long served = service.served(timing, now);
     return new Rank(reign, lineage, served, own.phase() == Phase.STOPPED, null);
   }
 
@@ -58,25 +77,34 @@ final class Seniority {
 
   /** Whether this instance has led last, and has collected the rank from its voters. */
   boolean isSettled() {
-    return isSettled && reign == ownReign;
+    return lastTerm.isSettled() && reign == lastTerm.reign();
   }
 
   /** A quorum has confirmed this instance as its leader. */
   void leads(LeaderView view, long now) {
     forgetFormerCluster();
     reign = self.run() + view.term(); // The run is random, so no other leader has this number.
-    if (reign != ownReign) {
-      ownReign = reign;
-      firstViewAt = now;
-      isSettled = false;
+    if (reign != lastTerm.reign()) {
+      lastTerm = new Term(reign, now, false);
     }
-    touch(now);
-    if (!isSettled) {
-      settle(MemberInfo.voters(view.members()), now);
+    service = service.confirmed(timing, now);
+    if (!lastTerm.isSettled()) {
+      collect(MemberInfo.voters(view.members()), now);
     }
   }
 
-  private void settle(List<MemberInfo> voters, long now) {
+  private void collect(List<MemberInfo> voters, long now) {
+    final RankRule.Decision decision =
+        RankRule.decide(ranksOf(voters, now), voters.size(), now - lastTerm.beganAt(), timing);
+    if (decision instanceof RankRule.Keep keep) {
+      settle(keep.lineage(), keep.served(), now);
+    } else if (decision instanceof RankRule.Resume resume) {
+      settle(resume.lineage().resumed(effects.wallMillis()), resume.served(), now);
+    }
+  }
+
+  /** Returns this leader's rank, and those of the other voters that follow it now. */
+  private List<Rank> ranksOf(List<MemberInfo> voters, long now) {
     final List<Rank> ranks = new ArrayList<>(List.of(rank(now)));
     for (MemberInfo voter : voters) {
       contacts
@@ -85,28 +113,17 @@ final class Seniority {
           .map(Report::rank)
           .ifPresent(ranks::add);
     }
-    if (ranks.size() <= voters.size() / 2) {
-      return;
-    }
-    final Lineage latest = ranks.stream().map(Rank::lineage).max(Lineage::compareTo).orElseThrow();
-    final long served =
-        ranks.stream()
-            .filter(rank -> rank.lineage().equals(latest))
-            .mapToLong(Rank::served)
-            .max()
-            .orElseThrow();
-    if (served != Rank.BROKEN) {
-      isSettled = true;
-      adopt(latest.resumedAt() == 0 ? latest.resumed(effects.wallMillis()) : latest, served, now);
-    } else if (ranks.size() == voters.size() || now - firstViewAt >= timing.election()) {
-      isSettled = true; // A voter that remembers more has had the time to call.
-      adopt(latest.resumed(effects.wallMillis()), now - firstViewAt, now);
-    }
+    return ranks;
+  }
+
+  private void settle(Lineage next, long served, long now) {
+    lastTerm = new Term(lastTerm.reign(), lastTerm.beganAt(), true);
+    adopt(next, served, now);
   }
 
   /** Whether an instance has this one as its leader. */
   boolean followsThisLeader(Report other) {
-    return other.rank().reign() == ownReign;
+    return other.rank().reign() == lastTerm.reign();
   }
 
   /** This instance has the same history as the leader that has just answered it. */
@@ -114,7 +131,7 @@ final class Seniority {
     forgetFormerCluster();
     final Rank rank = leader.rank();
     reign = rank.reign();
-    touch(now);
+    service = service.confirmed(timing, now);
     if (rank.bid() != null) {
       adopt(rank.lineage(), rank.served(), now);
     }
@@ -122,8 +139,11 @@ final class Seniority {
 
   /** A leader with the same cluster id has answered, which may belong to another history. */
   void sawLeader(Report leader, long now) {
-    if (compareRecovery(leader) > 0 && reign != 0 && now - servedAt <= timing.leaderless()) {
-      hasServedBesideRecovery = true; // A recovery waits for longer than this without a leader.
+    // A recovery waits for longer than this without a leader.
+    final boolean hasOwnLeader =
+        reign != NO_REIGN && now - service.confirmedAt() <= timing.leaderless();
+    if (hasOwnLeader && compareRecovery(leader) > 0) {
+      hasServedBesideRecovery = true;
     }
   }
 
@@ -157,7 +177,7 @@ final class Seniority {
 
   /** Whether this instance, or another one with its lineage, has had no break. */
   boolean hasLineageServedLately(long now) {
-    return isUnbroken(now)
+    return service.isUnbroken(timing, now)
         || contacts.of(own.clusterId(), timing.fresh(), now).stream()
             .map(Report::rank)
             .anyMatch(rank -> rank.isUnbroken() && rank.lineage().equals(lineage));
@@ -165,29 +185,17 @@ final class Seniority {
 
   /** This instance's member has become the only voter. */
   void recovered() {
-    hasServed = false;
-    hasServedBesideRecovery = false;
-    reign = 0;
+    forgetService();
     store(lineage.recovered(effects.wallMillis()));
   }
 
   /** This instance follows no leader any more. */
   void leaveReign() {
-    reign = 0;
-  }
-
-  private boolean isUnbroken(long now) {
-    return hasServed && now - servedAt <= timing.outage();
-  }
-
-  private void touch(long now) {
-    hasServed = isUnbroken(now);
-    servedAt = now;
+    reign = NO_REIGN;
   }
 
   private void adopt(Lineage next, long served, long now) {
-    hasServed = served != Rank.BROKEN;
-    servingSince = now - served;
+    service = ServiceTime.of(served, now);
     hasServedBesideRecovery &= next.recoveredAt() == lineage.recoveredAt();
     store(next);
   }
@@ -203,9 +211,13 @@ final class Seniority {
     if (clusterId != own.clusterId()) {
       clusterId = own.clusterId();
       lineage = Lineage.UNKNOWN;
-      reign = 0;
-      hasServed = false;
-      hasServedBesideRecovery = false;
+      forgetService();
     }
+  }
+
+  private void forgetService() {
+    reign = NO_REIGN;
+    service = ServiceTime.NONE;
+    hasServedBesideRecovery = false;
   }
 }

@@ -58,7 +58,7 @@ final class TwoClusterMutations {
           ServerBug.ofScripted(
               "an election is a break",
               ServerBug.MEETINGS,
-              "autopilot/Seniority.java",
+              "autopilot/RankRule.java",
               "if (served != Rank.BROKEN) {",
               "if (false) {"),
           ServerBug.ofScripted(
