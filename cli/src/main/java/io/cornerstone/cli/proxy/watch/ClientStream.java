@@ -1,5 +1,7 @@
 package io.cornerstone.cli.proxy.watch;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.cli.proxy.upstream.Caller;
 import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.WatchCreateRequest;
@@ -31,16 +33,16 @@ final class ClientStream {
   final Set<Watcher> blocked = new LinkedHashSet<>(2);
 
   /** The create request that waits for a member; or null. */
-  @Nullable WatchCreateRequest creating;
+  private @Nullable WatchCreateRequest creating;
 
   /** The feed that was opened for {@link #creating}; or null. */
-  @Nullable Feed pendingFeed;
+  private @Nullable Feed pendingFeed;
 
   /** How often {@link #creating} was sent. */
-  int attempts;
+  private int attempts;
 
   /** Whether an oversized message has ended the last attempt. */
-  boolean needsOwnLink;
+  private boolean needsOwnLink;
 
   /** The highest revision after which the client would resume one of its watchers. */
   long reported;
@@ -66,6 +68,55 @@ final class ClientStream {
     this.onRoom = () -> onRoom.accept(this);
     this.call = call;
     this.caller = caller;
+  }
+
+  /** Begins a create request, which lasts until {@link #requestDone}. */
+  void beginCreate(WatchCreateRequest request) {
+    creating = request;
+  }
+
+  WatchCreateRequest creating() {
+    return requireNonNull(creating);
+  }
+
+  /** The create request was sent to a member as this feed. */
+  void attempted(Feed feed) {
+    pendingFeed = feed;
+    attempts++;
+  }
+
+  /** The link of the last attempt is lost, and another attempt follows. */
+  void prepareRetry(FailoverRule.Loss loss) {
+    needsOwnLink = loss.needsOwnLink();
+  }
+
+  @Nullable Feed pendingFeed() {
+    return pendingFeed;
+  }
+
+  int attempts() {
+    return attempts;
+  }
+
+  boolean needsOwnLink() {
+    return needsOwnLink;
+  }
+
+  /** Adds a watcher that a member has created at this revision. */
+  void add(Watcher watcher, long revision) {
+    watchers.put(watcher.id, watcher);
+    reported = Math.max(reported, revision);
+  }
+
+  /** Returns false if the watcher was removed before. */
+  boolean remove(Watcher watcher) {
+    unblock(watcher);
+    return watchers.remove(watcher.id, watcher);
+  }
+
+  /** The watcher does not continue when the client reads again. */
+  void unblock(Watcher watcher) {
+    blocked.remove(watcher);
   }
 
   long pickId() {

@@ -25,7 +25,7 @@ final class Feed {
   final Backlog backlog;
 
   /** The stream whose create request waits for the member's answer to this feed; or null. */
-  @Nullable ClientStream creatingStream;
+  private @Nullable ClientStream creatingStream;
 
   /** The member's revision when it created the watch; 0 until then. */
   long createdRevision;
@@ -66,6 +66,27 @@ final class Feed {
     this.span = span;
     this.link = link;
     this.backlog = new Backlog(span);
+  }
+
+  @Nullable ClientStream creatingStream() {
+    return creatingStream;
+  }
+
+  /** The create request of this stream waits for the member's answer. */
+  void awaitedBy(ClientStream stream) {
+    creatingStream = stream;
+  }
+
+  /** The member has answered the request for this feed, at this revision. */
+  void answered(long revision) {
+    createdRevision = revision;
+    creatingStream = null;
+  }
+
+  /** The member has sent all events up to this revision. */
+  void advance(long revision) {
+    hasAdvanced = true;
+    backlog.advance(revision);
   }
 
   boolean isCreated() {
@@ -119,6 +140,7 @@ final class Feed {
 
   /** Adds the events that are new, and returns the memory that they need; 0 if there are none. */
   long append(WatchResponse response) {
+    hasAdvanced = true;
     List<Event> events =
         response.getEventsList().stream()
             .filter(event -> event.getKv().getModRevision() >= backlog.next())

@@ -1,13 +1,11 @@
 package io.cornerstone.cli.proxy.watch;
 
-import static java.util.Objects.requireNonNull;
-
 import io.cornerstone.cli.proxy.upstream.Caller;
 import io.cornerstone.cli.proxy.upstream.NewestRevision;
 import io.cornerstone.cli.proxy.upstream.Span;
 import io.cornerstone.cli.proxy.upstream.Upstreams;
 import io.cornerstone.cli.proxy.upstream.Wire;
-import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.cli.proxy.watch.FailoverRule.Loss;
 import io.cornerstone.protocol.ResponseHeader;
 import io.cornerstone.protocol.WatchCreateRequest;
 import io.cornerstone.protocol.WatchRequest;
@@ -25,6 +23,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@link Watcher} knows the first revision that it has not received, and reads only from a
  * feed that has all events from there on. So it can change feeds at any time without losing or
  * repeating an event: when a member fails, when feeds are merged, or when its client was too slow
- * for the {@link Backlog}.
+ * for the {@link Backlog}. When a feed ends, {@link FailoverRule} decides for each of its watchers.
  */
 public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
   private static final Duration TICK = Duration.ofMillis(100);
@@ -49,7 +48,6 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
   private static final int DISCONNECTED_TICKS_MAX = 100;
 
   private static final int TICKS_PER_CLEANUP = 10;
-  private static final int CREATE_ATTEMPTS_MAX = 10;
 
   /** A stream takes no further events while this much waits for its connection. */
   private static final int UNSENT_BYTES_MAX = 8 << 10;
@@ -162,7 +160,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     }
     if (request.hasCreateRequest()) {
       streams.add(stream);
-      stream.creating = request.getCreateRequest();
+      stream.beginCreate(request.getCreateRequest());
       askMember(stream);
       return;
     }
@@ -180,21 +178,20 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
 
   /** Opens a watch from now on. A negative start revision is passed on for the member to refuse. */
   private void askMember(ClientStream stream) {
-    WatchCreateRequest request = requireNonNull(stream.creating);
+    WatchCreateRequest request = stream.creating();
     Feed pendingFeed =
         feeds.open(
             stream.caller,
             Span.of(request),
             true,
             Math.min(0, request.getStartRevision()),
-            stream.needsOwnLink);
-    pendingFeed.creatingStream = stream;
-    stream.pendingFeed = pendingFeed;
-    stream.attempts++;
+            stream.needsOwnLink());
+    pendingFeed.awaitedBy(stream);
+    stream.attempted(pendingFeed);
   }
 
   private void create(ClientStream stream, Feed pendingFeed, WatchResponse answer) {
-    WatchCreateRequest request = requireNonNull(stream.creating);
+    WatchCreateRequest request = stream.creating();
     long wanted = request.getWatchId();
     String refusal = answer.getCanceled() ? answer.getCancelReason() : admit(stream, request);
     if (refusal != null) {
@@ -209,8 +206,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     long id = wanted == 0 ? stream.pickId() : wanted;
     Watcher watcher =
         new Watcher(stream, id, request, pendingFeed.createdRevision, options.fragmentBytes);
-    stream.watchers.put(id, watcher);
-    stream.reported = Math.max(stream.reported, pendingFeed.createdRevision);
+    stream.add(watcher, pendingFeed.createdRevision);
     counts.watchers.increment();
     stream.send(answer.toBuilder().setWatchId(id));
     delivery.begin(watcher, pendingFeed);
@@ -235,8 +231,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     feeds.detach(watcher);
     orphans.remove(watcher);
     largeRevisions.remove(watcher);
-    watcher.stream.blocked.remove(watcher);
-    if (watcher.stream.watchers.remove(watcher.id, watcher)) {
+    if (watcher.stream.remove(watcher)) {
       counts.watchers.decrement();
       options.clients.release(Use.WATCHER, Watcher.heapBytes(watcher.selection.span()));
     }
@@ -247,8 +242,9 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
       return;
     }
     List.copyOf(stream.watchers.values()).forEach(this::remove);
-    if (stream.pendingFeed != null) {
-      feeds.close(stream.pendingFeed);
+    Feed pendingFeed = stream.pendingFeed();
+    if (pendingFeed != null) {
+      feeds.close(pendingFeed);
     }
     streams.remove(stream);
     retries.remove(stream);
@@ -311,7 +307,7 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
         if (!watcher.isActive) {
           progress.notifyOfProgress(watcher);
         }
-        watcher.isActive = false;
+        watcher.beginProgressInterval();
       }
     }
     executor.schedule(options.progressInterval, this::notifyIdleWatchers);
@@ -356,9 +352,8 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     @Override
     public void onCreated(Feed feed, WatchResponse response) {
       saw(feed, response.getHeader());
-      feed.createdRevision = response.getHeader().getRevision();
-      ClientStream creatingStream = feed.creatingStream;
-      feed.creatingStream = null;
+      ClientStream creatingStream = feed.creatingStream();
+      feed.answered(response.getHeader().getRevision());
       if (creatingStream != null) {
         create(creatingStream, feed, response);
         creatingStream.requestDone();
@@ -371,9 +366,12 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     @Override
     public void onResponse(Feed feed, WatchResponse response) {
       if (response.getCompactRevision() != 0) {
-        compacted(feed, response);
+        failOver(feed, orphan -> FailoverRule.afterCompaction(orphan, response));
       } else if (EventLimit.isReason(response.getCancelReason())) {
-        tooLarge(feed, response);
+        feed.watchers().forEach(delivery::sendNow);
+        delivery.flush();
+        long feedNext = feed.backlog.next();
+        failOver(feed, orphan -> FailoverRule.afterLargeRevision(orphan, response, feedNext));
       } else if (response.getCanceled()) {
         endStreams(feed, NOT_RESUMED);
       } else if (response.getEventsCount() == 0) {
@@ -381,7 +379,6 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
         feed.watchers().forEach(progress::notifyOfProgress);
       } else {
         saw(feed, response.getHeader());
-        feed.hasAdvanced = true;
         delivery.append(feed, response);
         flushSoon();
       }
@@ -390,92 +387,48 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     @Override
     public void onProgress(Feed feed, ResponseHeader header) {
       saw(feed, header);
-      feed.hasAdvanced = true;
-      feed.backlog.advance(header.getRevision());
+      feed.advance(header.getRevision());
       flushSoon();
     }
 
     @Override
     public void onLost(Link link, Status status) {
-      boolean isFinal = Wire.is(status, EtcdError.NO_LEADER) && !members.shouldLeave(link.member());
-      // An oversized message would end every new link too. Separate links reveal its feed.
-      boolean isOversized = Wire.isOversized(status);
-      boolean isCause = isOversized && link.isExclusive;
+      boolean hasBetterMember = members.shouldLeave(link.member());
       for (Feed feed : link.feeds()) {
-        // After its first response, a Java server only resets the stream of an oversized request.
-        boolean isSuspect =
-            isOversized || (status.getCode() == Status.Code.CANCELLED && !feed.isCreated());
-        ClientStream creatingStream = feed.creatingStream;
-        if (creatingStream != null
-            && (isFinal || isCause || creatingStream.attempts >= CREATE_ATTEMPTS_MAX)) {
-          end(creatingStream, status);
-        } else if (creatingStream != null) {
-          creatingStream.needsOwnLink = isSuspect;
+        Loss loss = Loss.of(status, hasBetterMember, link.isExclusive, feed.isCreated());
+        ClientStream creatingStream = feed.creatingStream();
+        if (creatingStream != null && loss.allowsRetry(creatingStream.attempts())) {
+          creatingStream.prepareRetry(loss);
           retries.add(creatingStream);
+        } else if (creatingStream != null) {
+          end(creatingStream, status);
         }
-        List<Watcher> watchers = feeds.close(feed);
-        orphans.addAll(watchers);
-        for (Watcher watcher : watchers) {
-          watcher.needsOwnLink = isSuspect;
-          watcher.needsExactFeed |= isCause;
-          boolean isTooLarge = isCause && feed.isExactly(watcher.selection);
-          if (isTooLarge && watcher.selection.takesFragments()) {
-            relay(watcher);
-          } else if (isFinal || isTooLarge) {
-            end(watcher.stream, status);
-          }
+        failOver(feed, orphan -> FailoverRule.afterLoss(orphan, loss, status));
+      }
+    }
+
+    /** Closes a feed, and does with each of its watchers what the rule decides. */
+    private void failOver(Feed feed, Function<FailoverRule.Orphan, FailoverRule.Next> rule) {
+      for (Watcher watcher : feeds.close(feed)) {
+        if (!watcher.stream.hasEnded()) { // The decision for an earlier watcher may have ended it.
+          act(watcher, rule.apply(watcher.orphanOf(feed)));
         }
       }
     }
 
-    /** Cancels the watchers that need compacted revisions. The others get a new feed. */
-    private void compacted(Feed feed, WatchResponse response) {
-      long revision = response.getCompactRevision();
-      for (Watcher watcher : feeds.close(feed)) {
-        if (Math.max(watcher.next, watcher.start) < revision) {
-          cancel(watcher, response.toBuilder());
-        } else {
-          watcher.next = Math.max(watcher.next, revision);
-          watcher.floor = revision;
-          orphans.add(watcher);
-        }
-      }
-    }
-
-    /**
-     * Relays the revision to the watchers for which a member would refuse it too, or cancels them
-     * if they allow no fragments. The others get a feed that asks for less, or that starts after
-     * the revision.
-     */
-    private void tooLarge(Feed feed, WatchResponse response) {
-      long revision = response.getHeader().getRevision();
-      feed.watchers().forEach(delivery::sendNow);
-      delivery.flush();
-      for (Watcher watcher : feeds.close(feed)) {
-        if (Math.max(watcher.next, watcher.start) > revision) {
-          watcher.next = Math.max(watcher.next, revision + 1);
-          watcher.floor = Math.max(watcher.floor, revision + 1);
-        } else if (feed.isExactly(watcher.selection) && watcher.next >= feed.backlog.next()) {
-          if (watcher.selection.takesFragments()) {
-            watcher.next = revision;
-            relay(watcher);
-          } else {
-            cancel(watcher, response.toBuilder());
-          }
-          continue;
-        }
-        watcher.needsExactFeed = true;
+    private void act(Watcher watcher, FailoverRule.Next next) {
+      if (next instanceof FailoverRule.Move move) {
+        watcher.prepareMove(move.needs());
         orphans.add(watcher);
-      }
-    }
-
-    private void relay(Watcher watcher) {
-      if (!watcher.stream.hasEnded()) {
+      } else if (next instanceof FailoverRule.Relay relay) {
+        watcher.prepareRelay(relay.revision());
         orphans.remove(watcher);
-        watcher.stream.blocked.remove(watcher);
-        watcher.needsOwnLink = false;
-        watcher.needsExactFeed = false;
+        watcher.stream.unblock(watcher);
         largeRevisions.add(watcher);
+      } else if (next instanceof FailoverRule.Cancel cancel) {
+        cancel(watcher, cancel.response().toBuilder());
+      } else if (next instanceof FailoverRule.EndStream end) {
+        end(watcher.stream, end.status());
       }
     }
 

@@ -75,6 +75,34 @@ final class Watcher {
     return group == null || isBehind ? next : Math.max(next, group.firstUnsent());
   }
 
+  /** Describes this watcher after a feed has ended and released it. */
+  FailoverRule.Orphan orphanOf(Feed ended) {
+    return new FailoverRule.Orphan(
+        new FailoverRule.Needs(next, floor, needsOwnLink, needsExactFeed),
+        start,
+        ended.isExactly(selection),
+        selection.takesFragments());
+  }
+
+  /** Sets what its next feed must offer. */
+  void prepareMove(FailoverRule.Needs needs) {
+    next = needs.next();
+    floor = needs.floor();
+    needsOwnLink = needs.needsOwnLink();
+    needsExactFeed = needs.needsExactFeed();
+  }
+
+  /** A relay takes it past this revision, so any feed will do afterwards. */
+  void prepareRelay(long revision) {
+    next = revision;
+    needsOwnLink = false;
+    needsExactFeed = false;
+  }
+
+  void beginProgressInterval() {
+    isActive = false;
+  }
+
   /** Adds the watch id to an encoded response. */
   byte[] addressed(byte[] response) {
     return encodedId.length == 0
