@@ -87,7 +87,7 @@ public interface PeerNetwork extends AutoCloseable {
 
   /**
    * Tells a member that commands which it has forwarded will never be appended. If this gets lost,
-   * their callers then wait until their timeout.
+   * their callers wait until their timeout.
    */
   default void refuse(long member, List<Long> requestIds, Duration timeout) {}
 
