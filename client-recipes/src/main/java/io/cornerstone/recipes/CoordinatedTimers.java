@@ -38,9 +38,9 @@ import java.util.concurrent.CompletableFuture;
  * run, unless it has a dead letter.
  *
  * <p>The last {@link #set} or {@link #cancel} of a key wins, also during its run and from within
- * its handler. They, {@link #replay} and {@link #dismiss} retry for one call timeout of the client,
- * and then throw {@link io.cornerstone.client.EtcdException}. After that or an interrupt, the call
- * may still take effect, and can be repeated.
+ * its handler. All calls that change a timer retry for one call timeout of the client, and then
+ * throw {@link io.cornerstone.client.EtcdException}. After that or an interrupt, the call may still
+ * take effect, and can be repeated.
  *
  * <p>A key has 1 to 256 bytes in UTF-8, and a payload at most 16 KiB. Beyond these limits, calls
  * throw {@link IllegalArgumentException}.
@@ -86,8 +86,8 @@ public final class CoordinatedTimers<T> {
    * <p>With the schedule and payload that the timer has, the call changes nothing, so it can be
    * repeated at each start. A recurring timer also keeps its next due time if only the payload
    * changes, or if the new schedule has that time too. Any other change starts the timer anew,
-   * without its retries and its dead letter. A recurring schedule whose times have all passed
-   * cancels it.
+   * without its retries, its dead letter and an {@linkplain #runNow additional run}. A paused timer
+   * stays paused. A recurring schedule whose times have all passed cancels the timer.
    *
    * @throws IllegalArgumentException if the schedule is never due, as a cron expression for April
    *     31 or {@link Schedule#onDemand}; the timer stays as it is
@@ -148,6 +148,50 @@ public final class CoordinatedTimers<T> {
     context.afterCommit(title(), () -> store.cancel(key));
   }
 
+  /**
+   * Holds back the due times of a timer until {@link #resume}. It keeps its schedule, payload and
+   * dead letter. After the call has returned, a run is claimed only for {@link #runNow} or {@link
+   * #replay}. One that was claimed before may still start, and is not interrupted; if it fails, its
+   * retry waits for the end of the pause. The pause also ends when the timer is removed, by {@link
+   * #cancel} or after its last run.
+   *
+   * @return whether the timer exists
+   */
+  @CanIgnoreReturnValue
+  public boolean pause(String key) throws InterruptedException {
+    return context.get(store.pause(key));
+  }
+
+  /**
+   * Ends the pause of a timer, if it has one. If due times have passed, one run covers them. A run
+   * that was being retried starts at once, with attempt 1.
+   *
+   * @return whether the timer exists
+   */
+  @CanIgnoreReturnValue
+  public boolean resume(String key) throws InterruptedException {
+    return context.get(store.resume(key));
+  }
+
+  /**
+   * Adds one run to a timer, also to a paused one, and returns without waiting for it. The timer
+   * keeps its due time and its dead letter. The run is due now, by the clock of this instance, and
+   * follows a run that is under way. It is retried like any other, and can become the dead letter.
+   *
+   * @return whether the timer exists
+   * @throws IllegalStateException if the run of an earlier {@code runNow} or {@link #replay} has
+   *     not ended
+   */
+  @CanIgnoreReturnValue
+  public boolean runNow(String key) throws InterruptedException {
+    return context.get(store.runNow(key));
+  }
+
+  /** Counts the timers in each state, with one request that reads none of them. */
+  public TimerCounts counts() throws InterruptedException {
+    return context.get(store.counts());
+  }
+
   /** Reads a timer. Empty if it was never set, is cancelled, or has had its last run. */
   public Optional<TimerStatus<T>> get(String key) throws InterruptedException {
     return context.get(store.get(key)).map(entry -> new TimerStatus<>(entry, codec));
@@ -185,7 +229,8 @@ public final class CoordinatedTimers<T> {
    * Runs the dead letter of a timer again, with its due time and the present payload. The later
    * times of the timer stay.
    *
-   * @return false if the timer has no dead letter, or an earlier replay of it has not ended
+   * @return false if the timer has no dead letter, or the run of an earlier replay or {@link
+   *     #runNow} has not ended
    */
   @CanIgnoreReturnValue
   public boolean replay(String key) throws InterruptedException {

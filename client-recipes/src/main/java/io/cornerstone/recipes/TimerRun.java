@@ -15,8 +15,9 @@ public interface TimerRun<T> {
   T payload();
 
   /**
-   * The due time; after an outage, the first one that was missed. Retries and replays have the
-   * same, so together with the key it can identify the work.
+   * The due time; after an outage or a pause, the first one that was missed. For {@link
+   * CoordinatedTimers#runNow}, it is the time of that call. Retries and replays have the same, so
+   * together with the key it can identify the work.
    */
   Instant scheduledAt();
 

@@ -45,10 +45,15 @@ public final class TimerStatus<T> {
 
   /**
    * The due time of the run that is under way, is being retried, or comes next. Empty if only a
-   * dead letter is left.
+   * dead letter is left. A paused timer keeps its due time, which can therefore be in the past.
    */
   public Optional<Instant> nextRun() {
     return state.runAt();
+  }
+
+  /** Whether the timer is {@linkplain CoordinatedTimers#pause paused}. */
+  public boolean isPaused() {
+    return state.isPaused();
   }
 
   /** The due time of the latest run that has failed for good, until it is replayed or dismissed. */
@@ -63,6 +68,6 @@ public final class TimerStatus<T> {
 
   @Override
   public String toString() {
-    return "TimerStatus[" + key + ", " + state.schedule() + "]";
+    return "TimerStatus[" + key + ", " + state.schedule() + (isPaused() ? ", paused]" : "]");
   }
 }

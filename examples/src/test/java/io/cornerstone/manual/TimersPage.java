@@ -29,7 +29,14 @@ abstract class TimersPage extends Surroundings {
   void read(CoordinatedTimers<String> reminders) throws InterruptedException {
     Optional<Instant> next = reminders.get("order-7").flatMap(TimerStatus::nextRun);
     List<TimerStatus<String>> page = reminders.list("tenant-", "", 100);
-    reload(next, page);
+    long paused = reminders.counts().paused();
+    reload(next, page, paused);
+  }
+
+  void pause(CoordinatedTimers<String> reminders) throws InterruptedException {
+    reminders.pause("tenant-3");
+    reminders.runNow("tenant-3"); // One run, although the timer is paused.
+    reminders.resume("tenant-3");
   }
 
   void replay(CoordinatedTimers<String> reminders) throws InterruptedException {

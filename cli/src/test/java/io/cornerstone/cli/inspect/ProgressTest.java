@@ -93,7 +93,8 @@ class ProgressTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            false);
 
     assertThat(RunningTimers.nextRun(everyMinute, NOW)).contains(NOW.plusSeconds(60));
     assertThat(RunningTimers.nextRun(everyMinute, Instant.MIN)).contains(due.plusSeconds(60));

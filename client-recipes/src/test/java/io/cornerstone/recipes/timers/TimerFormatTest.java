@@ -7,11 +7,15 @@ import static io.cornerstone.recipes.timers.Stage.time;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.JobStatus;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.TimerCounts;
 import io.cornerstone.recipes.TimerStatus;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
+import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.queue.ItemFailure;
 import io.cornerstone.recipes.schedule.Instance;
 import java.io.IOException;
@@ -21,11 +25,12 @@ import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The keys of version 1 stay readable, and each kind of schedule can be stored. */
+/** The keys of each version stay readable, and each kind of schedule can be stored. */
 class TimerFormatTest {
   private static Map<String, String> fixture() throws IOException {
     return fixture("timer-keys-v1.txt");
@@ -121,6 +126,46 @@ class TimerFormatTest {
               .hasSize(2)
               .allSatisfy(
                   kv -> assertThat(fixture).containsEntry(kv.key().utf8(), kv.value().utf8()));
+        });
+  }
+
+  @Test
+  void theKeysOfVersion2AreReadAndStayPaused() {
+    Stage.run(
+        stage -> {
+          Map<String, String> fixture = fixture("timer-keys-v2.txt");
+          fixture.forEach((key, value) -> stage.world.await(stage.client.kv().put(key, value)));
+          assertThat(stage.timers.list("", "", 9)).hasSize(2).allMatch(TimerStatus::isPaused);
+          assertThat(
+                  TimerKeys.wakeTime(
+                      Bytes.of(fixture.getOrDefault("reminders!timers/key/bill", ""))))
+              .contains(NOON);
+          stage.handle("a");
+          stage.jumpTo("14:30");
+          assertThat(stage.runs).containsExactly("bill y 12:00 #1");
+          assertThat(stage.timers.counts()).isEqualTo(new TimerCounts(0, 0, 0, 1, 2));
+
+          stage.timers.resume("report");
+          stage.pass(3);
+          assertThat(stage.runs).containsExactly("bill y 12:00 #1", "report x 13:00 #1");
+        });
+  }
+
+  @Test
+  void onlyAPausedTimerHasVersion2() {
+    Stage.run(
+        stage -> {
+          stage.timers.set("report", HOURLY, "x");
+          List<Bytes> before = stage.stored().stream().map(KeyValue::value).toList();
+          stage.timers.pause("report");
+          Map<String, String> fixture = fixture("timer-keys-v2.txt");
+          assertThat(stage.stored())
+              .hasSize(2)
+              .allSatisfy(
+                  kv -> assertThat(fixture).containsEntry(kv.key().utf8(), kv.value().utf8()));
+
+          stage.timers.resume("report");
+          assertThat(stage.stored()).map(KeyValue::value).isEqualTo(before);
         });
   }
 

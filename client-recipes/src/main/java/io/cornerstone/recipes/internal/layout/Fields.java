@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
  * without it, since a reader drops it when it writes the key. Any other change raises the version.
  */
 public final class Fields {
-  private static final String VERSION = "version=1\n";
   private static final String END = "\n\n";
   private static final Pattern FIELD_END = Pattern.compile("\n(?! )");
 
@@ -44,8 +43,14 @@ public final class Fields {
 
   /** As {@link #decode}; also empty for another version, or a part of a value. */
   public static <T> Optional<T> decodeVersioned(Bytes value, Function<Fields, T> reader) {
+    return decodeVersioned(value, 1, reader);
+  }
+
+  /** As {@link #decodeVersioned(Bytes, Function)}, for a format that has several versions. */
+  public static <T> Optional<T> decodeVersioned(
+      Bytes value, int version, Function<Fields, T> reader) {
     String text = value.utf8();
-    return text.startsWith(VERSION) && text.endsWith(END)
+    return text.startsWith(versionLine(version)) && text.endsWith(END)
         ? decode(value, reader)
         : Optional.empty();
   }
@@ -55,7 +60,15 @@ public final class Fields {
   }
 
   public Bytes encodeVersioned() {
-    return Bytes.of(VERSION + lines() + END);
+    return encodeVersioned(1);
+  }
+
+  public Bytes encodeVersioned(int version) {
+    return Bytes.of(versionLine(version) + lines() + END);
+  }
+
+  private static String versionLine(int version) {
+    return "version=" + version + "\n";
   }
 
   private String lines() {

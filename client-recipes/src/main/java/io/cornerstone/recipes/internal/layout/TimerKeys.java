@@ -10,6 +10,7 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The names of the keys of the timers with one name. Pure.
@@ -17,6 +18,7 @@ import java.util.Optional;
  * <pre>
  * NAME!timers/key/KEY      the state of a timer
  * NAME!timers/failed/KEY   empty; exists while the timer has a dead letter
+ * NAME!timers/paused/KEY   empty; exists while the timer is paused
  * NAME!timers/fence        empty; changes to stop delayed requests that create a timer
  * NAME!timers/clock/LEASE.time        the time of a session that stores the next times of timers
  * NAME!timers/clock/LEASE.time.live   empty; ends with that session
@@ -29,6 +31,12 @@ import java.util.Optional;
 public record TimerKeys(String name) {
   public static final String SUFFIX = "!timers";
   public static final int KEY_BYTES_MAX = 256;
+
+  /**
+   * The version of a paused timer's state; all others have version 1. A reader that knows only
+   * version 1 would drop the pause and run the timer.
+   */
+  public static final int PAUSED_VERSION = 2;
 
   private static final String STATES = "key/";
   private static final String KEY_MARK = "-k";
@@ -89,6 +97,15 @@ public record TimerKeys(String name) {
     return KeyRange.prefix(failed(""));
   }
 
+  public Bytes paused(String key) {
+    return key("paused/" + key);
+  }
+
+  /** Has one key for each paused timer. */
+  public KeyRange allPaused() {
+    return KeyRange.prefix(paused(""));
+  }
+
   public Bytes fence() {
     return key("fence");
   }
@@ -139,7 +156,9 @@ public record TimerKeys(String name) {
   public static Optional<Instant> wakeTime(Bytes state) {
     String text = state.utf8();
     Bytes withoutPayload = Bytes.of(text.substring(0, text.indexOf("\n\n") + 1) + "\n");
-    return Fields.decodeVersioned(withoutPayload, fields -> fields.epochMillis("wake"));
+    Function<Fields, Instant> wake = fields -> fields.epochMillis("wake");
+    return Fields.decodeVersioned(withoutPayload, wake)
+        .or(() -> Fields.decodeVersioned(withoutPayload, PAUSED_VERSION, wake));
   }
 
   /** The part after the name of the queue, of the key that a claim reads for a timer's item. */

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The stored state of one timer, and its changes. The value is versioned {@link Fields}, followed
@@ -21,16 +22,21 @@ import java.util.Optional;
  * delayed, any instance can replace it. Once the item is ready, its handler may be running, so only
  * the worker that has claimed the item replaces it. Other instances then change only this state.
  *
+ * <p>A paused timer needs an item only for a {@code replay}. An item that was ready at the pause
+ * stays until a worker has claimed it, and is not outdated: the end of its run still counts.
+ *
  * @param schedule the text of the schedule; empty if the timer is cancelled and only its item is
  *     left
  * @param due the next due time that has not been handled
  * @param deadLetter the due time of the last run that has failed for good
- * @param replay the due time of a dead letter that is to run again, before {@code due}
+ * @param replay the due time of an additional run, which comes before {@code due}: that of a dead
+ *     letter that is to run again, or the time of a {@code runNow}
  * @param failure the error of the dead letter. If there is no dead letter, it is the error of the
  *     last attempt, and a successful attempt removes it
  * @param rewoundFrom the latest due time that an instance has taken back as too far ahead. It stays
  *     until the next due time has run, since the clock of that instance may be the wrong one. If it
  *     stayed longer, a run that is merely late could be skipped
+ * @param isPaused whether {@code due} is held back. A timer that is gone is not paused
  */
 public record TimerState(
     String schedule,
@@ -40,7 +46,8 @@ public record TimerState(
     Optional<Instant> replay,
     Optional<ItemFailure> failure,
     Optional<Item> item,
-    Optional<Instant> rewoundFrom) {
+    Optional<Instant> rewoundFrom,
+    boolean isPaused) {
   /** The state of a timer that has no key in the store. */
   public static final TimerState ABSENT = fresh("", Bytes.EMPTY, Optional.empty());
 
@@ -50,7 +57,8 @@ public record TimerState(
    * @param runMillis the due time of the run, which is part of the id of the item
    * @param wakeMillis the time until which the item is delayed. During a back-off it is later than
    *     {@code runMillis}
-   * @param isOutdated whether the timer was set or cancelled after the item had become ready
+   * @param isOutdated whether the timer was set or cancelled after the item had become ready, or
+   *     the item was not found; see {@link TimerWrites#change}
    */
   public record Item(long runMillis, long wakeMillis, boolean isOutdated) {
     String id(String key) {
@@ -66,6 +74,7 @@ public record TimerState(
     if (due.isEmpty() || rewoundFrom.filter(due.get()::isBefore).isEmpty()) {
       rewoundFrom = Optional.empty();
     }
+    isPaused &= due.isPresent() || replay.isPresent() || deadLetter.isPresent();
   }
 
   static TimerState fresh(String schedule, Bytes payload, Optional<Instant> due) {
@@ -77,7 +86,8 @@ public record TimerState(
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   /** Whether the timer exists for its users: it has a run to come, or a dead letter. */
@@ -85,9 +95,14 @@ public record TimerState(
     return runAt().isPresent() || deadLetter.isPresent();
   }
 
-  /** The due time of the run that is under way or comes next. */
+  /** The due time of the run that is under way or comes next, if need be after the pause. */
   public Optional<Instant> runAt() {
     return replay.or(() -> due);
+  }
+
+  /** As {@link #runAt}, but empty if a pause holds that run back. */
+  private Optional<Instant> runnableAt() {
+    return isPaused ? replay : runAt();
   }
 
   /** Returns the end of the back-off, if an attempt at the run of {@link #runAt} has failed. */
@@ -96,21 +111,22 @@ public record TimerState(
         .map(own -> Instant.ofEpochMilli(own.wakeMillis()));
   }
 
-  /** Whether the timer has an item for the run of {@link #runAt}, and that item is not outdated. */
+  /** Whether the timer has an item for {@link #runnableAt}, and that item is not outdated. */
   boolean hasCurrentItem() {
     return item.filter(own -> !own.isOutdated())
         .map(Item::runMillis)
-        .filter(time -> runAt().map(TimerState::millis).equals(Optional.of(time)))
+        .filter(time -> runnableAt().map(TimerState::millis).equals(Optional.of(time)))
         .isPresent();
   }
 
   TimerState withItem(Optional<Item> next) {
-    return new TimerState(schedule, payload, due, deadLetter, replay, failure, next, rewoundFrom);
+    return new TimerState(
+        schedule, payload, due, deadLetter, replay, failure, next, rewoundFrom, isPaused);
   }
 
-  /** Returns this state with a new item for the next run, or with no item if no run is to come. */
+  /** Returns this state with a new item for the next run, or with no item if no run may start. */
   TimerState withNewItem() {
-    return withItem(runAt().map(TimerState::millis).map(time -> new Item(time, time, false)));
+    return withItem(runnableAt().map(TimerState::millis).map(time -> new Item(time, time, false)));
   }
 
   /** Returns this state with its item delayed until a time. */
@@ -135,13 +151,14 @@ public record TimerState(
           ScheduleText.zone(text).getRules().isFixedOffset()
               ? latestPlausible(next, now)
               : next.next(now.plus(DueTimes.ZONE_SHIFT_MAX)).flatMap(next::next);
-      return new TimerState(text, nextPayload, due, deadLetter, replay, failure, item, rewoundFrom)
+      return new TimerState(
+              text, nextPayload, due, deadLetter, replay, failure, item, rewoundFrom, isPaused)
           .dueAtMost(latest, next, now);
     }
     Optional<Instant> first = DueTimes.first(next, now);
     return first.isEmpty()
         ? cancelled()
-        : fresh(text, nextPayload, first).withItem(item.map(Item::outdated));
+        : fresh(text, nextPayload, first).withItem(item.map(Item::outdated)).withPause(isPaused);
   }
 
   /**
@@ -175,7 +192,15 @@ public record TimerState(
 
   private TimerState withDue(Optional<Instant> next) {
     return new TimerState(
-        schedule, payload, next, deadLetter, replay, failure, item, rewoundFrom.or(() -> due));
+        schedule,
+        payload,
+        next,
+        deadLetter,
+        replay,
+        failure,
+        item,
+        rewoundFrom.or(() -> due),
+        isPaused);
   }
 
   /**
@@ -210,7 +235,15 @@ public record TimerState(
   TimerState dismissed(Instant scheduledAt) {
     return deadLetter.equals(Optional.of(scheduledAt))
         ? new TimerState(
-            schedule, payload, due, Optional.empty(), replay, Optional.empty(), item, rewoundFrom)
+            schedule,
+            payload,
+            due,
+            Optional.empty(),
+            replay,
+            Optional.empty(),
+            item,
+            rewoundFrom,
+            isPaused)
         : this;
   }
 
@@ -229,14 +262,44 @@ public record TimerState(
             deadLetter,
             Optional.empty(),
             item,
-            rewoundFrom);
+            rewoundFrom,
+            isPaused);
+  }
+
+  TimerState withPause(boolean next) {
+    return new TimerState(
+        schedule, payload, due, deadLetter, replay, failure, item, rewoundFrom, next);
+  }
+
+  /** Adds a run with this due time, unless the timer is missing or has an additional run. */
+  TimerState withRunAt(Instant time) {
+    return !isSet() || replay.isPresent()
+        ? this
+        : new TimerState(
+            schedule,
+            payload,
+            due,
+            deadLetter,
+            Optional.of(time),
+            failure,
+            item,
+            rewoundFrom,
+            isPaused);
   }
 
   TimerState failed(ItemFailure last) {
     return deadLetter.isPresent()
         ? this
         : new TimerState(
-            schedule, payload, due, deadLetter, replay, Optional.of(last), item, rewoundFrom);
+            schedule,
+            payload,
+            due,
+            deadLetter,
+            replay,
+            Optional.of(last),
+            item,
+            rewoundFrom,
+            isPaused);
   }
 
   /**
@@ -257,7 +320,8 @@ public record TimerState(
         wasReplay ? Optional.empty() : replay,
         lastFailure.or(() -> failure.filter(kept -> dead.isPresent())),
         item,
-        wasReplay ? rewoundFrom : Optional.empty());
+        wasReplay ? rewoundFrom : Optional.empty(),
+        isPaused);
   }
 
   private Optional<Instant> nextAfter(Instant scheduledAt, Instant covered) {
@@ -277,7 +341,8 @@ public record TimerState(
         .withAny("outdated", item.filter(Item::isOutdated).map(Item::isOutdated))
         .withAny("failure", failure.map(last -> FailureFormat.encode(last).utf8()))
         .withAny("rewound-from", rewoundFrom)
-        .encodeVersioned()
+        .with("paused", isPaused ? "true" : "")
+        .encodeVersioned(isPaused ? TimerKeys.PAUSED_VERSION : 1)
         .concat(payload);
   }
 
@@ -287,7 +352,12 @@ public record TimerState(
       if (value.unsignedAt(end - 2) == '\n' && value.unsignedAt(end - 1) == '\n') {
         Bytes payload = value.substring(end);
         Bytes head = Bytes.of(Arrays.copyOf(value.toByteArray(), end));
-        return Fields.decodeVersioned(head, fields -> read(fields, payload));
+        Function<Fields, TimerState> reader = fields -> read(fields, payload);
+        return Fields.decodeVersioned(head, reader)
+            .or(
+                () ->
+                    Fields.decodeVersioned(head, TimerKeys.PAUSED_VERSION, reader)
+                        .filter(TimerState::isPaused));
       }
     }
     return Optional.empty();
@@ -307,6 +377,7 @@ public record TimerState(
             ? Optional.of(
                 new Item(fields.number("item"), fields.number("wake"), fields.flag("outdated")))
             : Optional.empty(),
-        fields.anyTime("rewound-from"));
+        fields.anyTime("rewound-from"),
+        fields.flag("paused"));
   }
 }

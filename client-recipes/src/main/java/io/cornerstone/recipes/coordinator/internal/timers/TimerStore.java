@@ -14,11 +14,15 @@ import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Schedule;
+import io.cornerstone.recipes.TimerCounts;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
+import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.internal.layout.QueueKeys.ItemPart;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,6 +33,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads and changes the timers with one name. It needs no session, and keeps nothing. */
 public record TimerStore(Client client, TimerKeys keys) {
@@ -153,6 +158,79 @@ public record TimerStore(Client client, TimerKeys keys) {
   /** Whether {@link #replay} has an effect on a state. */
   public static boolean canReplay(TimerState state) {
     return !state.replayed().equals(state);
+  }
+
+  /** Pauses a timer. Completes with whether it exists. */
+  public CompletableFuture<Boolean> pause(String key) {
+    return report(update(key, state -> state.withPause(true)), TimerState::isSet);
+  }
+
+  /** Ends the pause of a timer. Completes with whether it exists. */
+  public CompletableFuture<Boolean> resume(String key) {
+    return report(update(key, state -> state.withPause(false)), TimerState::isSet);
+  }
+
+  /**
+   * Adds a run to a timer. Completes with whether it exists, and fails with {@link
+   * IllegalStateException} if it has an additional run already.
+   *
+   * <p>If a response is lost and the run has ended before the next request, the run is added again.
+   * The clock is read only once, so that both have the same due time, as any repeated run has.
+   */
+  public CompletableFuture<Boolean> runNow(String key) {
+    Instant now = JobClock.now(client).truncatedTo(ChronoUnit.MILLIS);
+    return report(
+        update(key, state -> state.withRunAt(now)),
+        before -> {
+          if (before.replay().isPresent()) {
+            throw new IllegalStateException(
+                "the timer %s of %s has an additional run for %s, from runNow or replay, that has not ended; try again after that run"
+                    .formatted(key, keys.name(), before.replay().get()));
+          }
+          return before.isSet();
+        });
+  }
+
+  /** Derives the result of an update. Cancelling that result stops the update. */
+  private static CompletableFuture<Boolean> report(
+      CompletableFuture<TimerState> update, Function<TimerState, Boolean> ofStateBefore) {
+    CompletableFuture<Boolean> result = update.thenApply(ofStateBefore);
+    var unused = result.whenComplete((done, failure) -> update.cancel(false));
+    return result;
+  }
+
+  /**
+   * Counts the timers in one transaction. It covers the whole folders, because the narrower ranges
+   * of a queue's count would miss a timer with a past time until its event has arrived.
+   */
+  public CompletableFuture<TimerCounts> counts() {
+    QueueKeys queue = keys.queue();
+    KeyRange later = queue.usualItems(ItemPart.LATER);
+    Bytes notDue = queue.later(Math.max(0, JobClock.now(client).toEpochMilli()) + 1, "");
+    Stream<KeyRange> ranges =
+        Stream.of(
+            queue.usualItems(ItemPart.READY),
+            queue.allTaken(),
+            KeyRange.between(later.key(), notDue),
+            later,
+            keys.allFailed(),
+            keys.allPaused());
+    return client
+        .txn()
+        .then(ranges.map(range -> Op.get(range, GetOptions.DEFAULT.withCountOnly())).toList())
+        .commit()
+        .thenApply(
+            found -> {
+              long ready = found.get(0).count(); // It includes the taken timers.
+              long taken = found.get(1).count();
+              long due = found.get(2).count();
+              return new TimerCounts(
+                  Math.max(0, ready - taken) + due,
+                  taken,
+                  found.get(3).count() - due,
+                  found.get(4).count(),
+                  found.get(5).count());
+            });
   }
 
   private CompletableFuture<TimerState> update(String key, UnaryOperator<TimerState> change) {

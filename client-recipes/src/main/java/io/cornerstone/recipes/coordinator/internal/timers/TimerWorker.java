@@ -44,6 +44,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * <ul>
  *   <li>The timer was set again or cancelled, so the item is outdated.
+ *   <li>The timer is paused, and the item is not for an additional run. The item is then removed.
  *   <li>The timer is not due by this clock, or this instance cannot read its schedule. The item is
  *       then delayed.
  *   <li>A slow clock has taken the due time back. The worker restores it.
@@ -205,6 +206,7 @@ public final class TimerWorker {
       try {
         return timer
             .current()
+            .filter(claimed -> !claimed.isPaused())
             .flatMap(claimed -> ScheduleText.parse(claimed.schedule()).next(claimedAt))
             .filter(next -> !next.isAfter(limit))
             .isPresent();
@@ -263,11 +265,11 @@ public final class TimerWorker {
     }
 
     /**
-     * Keeps the item for another attempt at the same run. If a dead letter was replayed meanwhile,
-     * that run comes first and gets a new item.
+     * Keeps the item for another attempt at the same run. If a run was added meanwhile, that run
+     * comes first and gets a new item. If the timer was paused, the item is removed.
      */
     private Next again(TimerState claimed, TimerState state, DeliveryCount count) {
-      return state.runAt().equals(claimed.runAt())
+      return state.runAt().equals(claimed.runAt()) && state.hasCurrentItem()
           ? new Next(state, count)
           : Next.withNewItem(state);
     }

@@ -18,8 +18,23 @@ record TimerWrites(TimerKeys keys, String key, TimerState before) {
   /**
    * Returns the operations for a caller that has not claimed the item. They replace the item if it
    * is delayed. If it is ready, its handler may be running, so they change only the state.
+   *
+   * <p>A worker that cannot read a paused timer delays its item until a time that the state does
+   * not show. A new item could then get the id of that one, and the cluster would refuse each
+   * request that makes both ready. So an item that is not found stays in the state as outdated,
+   * until a worker has claimed it.
    */
   List<Op> change(TimerState after) {
+    Item old = before.item().orElse(null);
+    if (old == null || !(before.isPaused() || old.isOutdated())) {
+      return changeInPlace(after);
+    }
+    List<Compare> isElsewhere = List.of(Compare.missing(ready(old)), Compare.missing(delayed(old)));
+    List<Op> keep = store(after.withItem(Optional.of(old.outdated())));
+    return List.of(new Op.Nested(isElsewhere, keep, changeInPlace(after)));
+  }
+
+  private List<Op> changeInPlace(TimerState after) {
     if (after.hasCurrentItem()) {
       return store(after);
     }
@@ -32,7 +47,7 @@ record TimerWrites(TimerKeys keys, String key, TimerState before) {
     if (!next.item().map(this::delayed).equals(Optional.of(delayed(old)))) {
       replace.add(Op.delete(delayed(old))); // A transaction cannot both delete and put a key.
     }
-    Compare mayBeRunning = Compare.exists(keys.queue().ready(old.id(key)));
+    Compare mayBeRunning = Compare.exists(ready(old));
     return List.of(new Op.Nested(List.of(mayBeRunning), store(after), replace));
   }
 
@@ -45,13 +60,23 @@ record TimerWrites(TimerKeys keys, String key, TimerState before) {
 
   private List<Op> store(TimerState after) {
     boolean isGone = !after.isSet() && after.item().isEmpty();
-    Op state = isGone ? Op.delete(keys.state(key)) : Op.put(keys.state(key), after.encode());
-    if (after.deadLetter().isPresent() == before.deadLetter().isPresent()) {
-      return List.of(state);
+    List<Op> ops = new ArrayList<>();
+    ops.add(isGone ? Op.delete(keys.state(key)) : Op.put(keys.state(key), after.encode()));
+    if (after.deadLetter().isPresent() != before.deadLetter().isPresent()) {
+      ops.add(mark(keys.failed(key), after.deadLetter().isPresent()));
     }
-    Bytes mark = keys.failed(key);
-    return List.of(
-        state, after.deadLetter().isPresent() ? Op.put(mark, Bytes.EMPTY) : Op.delete(mark));
+    if (after.isPaused() != before.isPaused()) {
+      ops.add(mark(keys.paused(key), after.isPaused()));
+    }
+    return ops;
+  }
+
+  private static Op mark(Bytes mark, boolean isSet) {
+    return isSet ? Op.put(mark, Bytes.EMPTY) : Op.delete(mark);
+  }
+
+  private Bytes ready(Item item) {
+    return keys.queue().ready(item.id(key));
   }
 
   private Bytes delayed(Item item) {

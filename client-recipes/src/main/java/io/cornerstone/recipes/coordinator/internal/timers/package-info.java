@@ -7,10 +7,10 @@
  * one {@code TimerState}, which is pure, and at most one item of a queue.
  *
  * <ol>
- *   <li>{@code TimerUpdate} reads, compares and writes the state for a {@code set} or {@code
- *       cancel}. It skips the read if {@code LastCreation} expects a new timer. {@code TimerWrites}
- *       replaces the item while it is delayed; a ready item may be running, and is only marked as
- *       outdated.
+ *   <li>{@code TimerUpdate} reads, compares and writes the state for a call such as {@code set} or
+ *       {@code pause}. It skips the read if {@code LastCreation} expects a new timer. {@code
+ *       TimerWrites} replaces the item while it is delayed; a ready item may be running, and is
+ *       only marked as outdated.
  *   <li>{@code TimerWorker} takes items in the same {@code Lanes} as a queue's worker. The claim
  *       reads the state in place of a payload.
  *   <li>{@code ClaimedTimer} ends the delivery: it compares the state, and replaces the item by one
