@@ -120,6 +120,7 @@ public sealed interface Recipe {
    *
    * @param due timers whose time has come, and that no handler has taken
    * @param dead timers that have a dead letter
+   * @param paused timers that are paused
    * @param next the first time that a timer waits for
    */
   record Timers(
@@ -127,6 +128,7 @@ public sealed interface Recipe {
       long count,
       long due,
       long dead,
+      long paused,
       Optional<Instant> next,
       Progress progress,
       List<Participant> participants,

@@ -60,7 +60,9 @@ final class RunningTimers {
    * @param joined when the instance began to take timers; the run has not started earlier
    */
   static Optional<Instant> nextRun(TimerState state, Instant joined) {
-    if (state.item().filter(TimerState.Item::isOutdated).isPresent()) {
+    if (state.isPaused()) {
+      return Optional.empty(); // Its due times wait for the end of the pause.
+    } else if (state.item().filter(TimerState.Item::isOutdated).isPresent()) {
       return state.runAt(); // The timer was set or cancelled during the run.
     } else if (state.replay().isPresent()) {
       return state.due();

@@ -17,6 +17,7 @@ public final class TimerJson {
     json.addProperty("count", timers.count());
     json.addProperty("due", timers.due());
     json.addProperty("dead", timers.dead());
+    json.addProperty("paused", timers.paused());
     json.addProperty("lacksHandler", timers.lacksHandler());
     addTime(json, "nextAt", timers.next());
     return json;
@@ -28,6 +29,7 @@ public final class TimerJson {
     json.addProperty("key", timer.key());
     json.addProperty("schedule", ScheduleText.display(state.schedule()));
     addBytes(json, "payload", state.payload());
+    json.addProperty("paused", state.isPaused());
     addTime(json, "nextRun", state.runAt());
     addTime(json, "retryAt", state.retryAt());
     addTime(json, "deadLetter", state.deadLetter());

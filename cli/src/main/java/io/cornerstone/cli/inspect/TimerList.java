@@ -77,7 +77,8 @@ public final class TimerList implements Letters {
         .then(
             Op.get(KeyRange.prefix(keys.state("")), COUNT),
             Op.get(keys.allFailed(), COUNT),
-            Op.get(later, GetOptions.DEFAULT.withLimit(1)))
+            Op.get(later, GetOptions.DEFAULT.withLimit(1)),
+            Op.get(keys.allPaused(), COUNT))
         .commit()
         .thenCombine(
             Queues.read(client, new RecipeId(RecipeId.Shape.QUEUE, keys.queueName()), now),
@@ -93,6 +94,7 @@ public final class TimerList implements Letters {
         found.get(0).count(),
         queue.map(Recipe.Queue::waiting).orElse(0L),
         found.get(1).count(),
+        found.get(3).count(),
         found
             .get(2)
             .first()
@@ -126,6 +128,25 @@ public final class TimerList implements Letters {
   /** False if there is no such timer. */
   public boolean cancel(String key) {
     return await(store.cancel(key)).isSet();
+  }
+
+  /** False if there is no such timer. */
+  public boolean pause(String key) {
+    return await(store.pause(key));
+  }
+
+  /** False if there is no such timer. */
+  public boolean resume(String key) {
+    return await(store.resume(key));
+  }
+
+  /**
+   * False if there is no such timer.
+   *
+   * @throws IllegalStateException if the run of an earlier such call or of a retry has not ended
+   */
+  public boolean runNow(String key) {
+    return await(store.runNow(key));
   }
 
   /** False if the timer has no dead letter that can be replayed now. */

@@ -87,6 +87,38 @@ class CtlTimersIT {
   }
 
   @Test
+  void pausesRunsAndResumesTimers() throws InterruptedException {
+    CoordinatedTimers<String> timers = coordinator.timers("reminders", Codec.UTF8);
+    timers.set("order-7", LATER, "x");
+    timers.set("order-8", LATER, "x");
+
+    CommandResult paused = recipes("timers pause @reminders order-7 order-9");
+    assertThat(paused.out()).isEqualTo("paused 1\n");
+    assertThat(paused.err()).contains("no such timer: order-9");
+    assertThat(recipes("list @").out()).contains("2 set, 0 due, 0 running, 0 dead, 1 paused;");
+    assertThat(recipes("show @reminders -w json").out()).contains("\"paused\":1");
+    assertThat(recipes("timers list @reminders").out())
+        .containsPattern("order-7 +at 2999\\S+ +paused ")
+        .containsPattern("order-8 +at 2999\\S+ +in ");
+    assertThat(recipes("timers list @reminders -w json").out())
+        .containsSubsequence("order-7", "\"paused\":true", "order-8", "\"paused\":false");
+
+    assertThat(recipes("timers run @reminders order-7").out()).isEqualTo("requested 1\n");
+    assertThat(recipes("timers list @reminders").out()).contains("paused; one run ");
+    CommandResult again = recipes("timers run @reminders order-7 order-8");
+    assertThat(again.out()).isEqualTo("requested 1\n");
+    assertThat(again.err()).contains("order-7", "has an additional run");
+    assertThat(again.exitCode()).isEqualTo(1);
+    AtomicInteger runs = new AtomicInteger();
+    timers.onDue(1, timer -> runs.incrementAndGet());
+    Eventually.holds(() -> runs.get() == 2);
+
+    assertThat(recipes("timers resume @reminders order-7").out()).isEqualTo("resumed 1\n");
+    assertThat(timers.get("order-7").orElseThrow().isPaused()).isFalse();
+    assertThat(recipes("list @").out()).doesNotContain("paused");
+  }
+
+  @Test
   void showsADeadLetterAndRetriesIt() throws InterruptedException {
     CoordinatedTimers<String> timers = coordinator.timers("reminders", Codec.UTF8);
     CountDownLatch end = new CountDownLatch(1);

@@ -26,6 +26,9 @@ final class RecipesCommands {
     CommandLine timers = CommandTree.group(recipes, "timers", "Timers, which are stored by key.");
     timers.addSubcommand(new TimersListCommand(context, clock));
     timers.addSubcommand(new TimersChangeCommand.Cancel(context, clock));
+    timers.addSubcommand(new TimersChangeCommand.Pause(context, clock));
+    timers.addSubcommand(new TimersChangeCommand.Resume(context, clock));
+    timers.addSubcommand(new TimersChangeCommand.Run(context, clock));
     timers.addSubcommand(new TimersChangeCommand.Retry(context, clock));
     CommandLine delayed =
         CommandTree.group(recipes, "delayed", "Items of a queue that wait for a time.");

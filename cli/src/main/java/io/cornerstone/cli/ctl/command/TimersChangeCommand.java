@@ -30,17 +30,25 @@ abstract class TimersChangeCommand extends RecipesCommand {
       throw Failure.arguments("the command needs a name, and at least one key or id");
     }
     List<String> missing = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     for (String target : words.subList(1, words.size())) {
-      if (!change(words.get(0), target)) {
-        missing.add(target);
+      try {
+        if (!change(words.get(0), target)) {
+          missing.add(target);
+        }
+      } catch (IllegalStateException refused) {
+        errors.add(refused.getMessage()); // It concerns only this target.
       }
     }
-    int count = words.size() - 1 - missing.size();
+    int count = words.size() - 1 - missing.size() - errors.size();
     JsonObject json = new JsonObject();
     json.addProperty(done, count);
     print(json, text -> done + " " + count + "\n");
     if (!missing.isEmpty()) {
-      throw new Failure(Failure.ERROR, refusal + ": " + String.join(", ", missing));
+      errors.add(refusal + ": " + String.join(", ", missing));
+    }
+    if (!errors.isEmpty()) {
+      throw new Failure(Failure.ERROR, String.join(". ", errors));
     }
   }
 
@@ -56,6 +64,52 @@ abstract class TimersChangeCommand extends RecipesCommand {
     @Override
     boolean change(String name, String key) {
       return new TimerList(client(), name).cancel(key);
+    }
+  }
+
+  @Command(
+      name = "pause",
+      description =
+          "Starts no due time of timers until they are resumed. A run that has begun goes on.",
+      customSynopsis = "ctl recipes timers pause [options] <name> <key>...")
+  static final class Pause extends TimersChangeCommand {
+    Pause(Context context, Clock clock) {
+      super(context, clock, "paused", "no such timer");
+    }
+
+    @Override
+    boolean change(String name, String key) {
+      return new TimerList(client(), name).pause(key);
+    }
+  }
+
+  @Command(
+      name = "resume",
+      description = "Ends the pause of timers. One run covers the times that a timer has missed.",
+      customSynopsis = "ctl recipes timers resume [options] <name> <key>...")
+  static final class Resume extends TimersChangeCommand {
+    Resume(Context context, Clock clock) {
+      super(context, clock, "resumed", "no such timer");
+    }
+
+    @Override
+    boolean change(String name, String key) {
+      return new TimerList(client(), name).resume(key);
+    }
+  }
+
+  @Command(
+      name = "run",
+      description = "Adds one run to timers, even to paused ones. Does not wait for it.",
+      customSynopsis = "ctl recipes timers run [options] <name> <key>...")
+  static final class Run extends TimersChangeCommand {
+    Run(Context context, Clock clock) {
+      super(context, clock, "requested", "no such timer");
+    }
+
+    @Override
+    boolean change(String name, String key) {
+      return new TimerList(client(), name).runNow(key);
     }
   }
 

@@ -24,6 +24,7 @@ public final class TimerText {
   String state(Recipe.Timers timers) {
     return "%d set, %d due, %d running, %d dead"
             .formatted(timers.count(), timers.due(), timers.holders().size(), timers.dead())
+        + (timers.paused() > 0 ? ", " + timers.paused() + " paused" : "")
         + timers
             .next()
             .filter(times.now()::isBefore)
@@ -41,13 +42,19 @@ public final class TimerText {
       rows.add(
           timer.key(),
           ScheduleText.display(state.schedule()),
-          state.runAt().map(times::due).orElse(""),
+          nextRun(state),
           state.retryAt().map(times::due).orElse(""),
           RecipeText.value(state.payload()),
           state.deadLetter().map(time -> Times.exact(time, zone)).orElse(""),
           error(state.failure()));
     }
     return rows.text(hasBorders);
+  }
+
+  private String nextRun(TimerState state) {
+    return state.isPaused()
+        ? "paused" + state.replay().map(time -> "; one run " + times.due(time)).orElse("")
+        : state.runAt().map(times::due).orElse("");
   }
 
   /** One row for each item. */
