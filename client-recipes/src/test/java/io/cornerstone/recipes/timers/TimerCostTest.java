@@ -51,6 +51,28 @@ class TimerCostTest {
         });
   }
 
+  @Test
+  void aPausedTimerCostsNothingAndACountReadsNoTimer() {
+    Stage.run(
+        stage -> {
+          stage.setMany("later", 50, at("18:00"));
+          stage.timers.set("one", HOURLY, "x");
+          TappedClient tap = new TappedClient(stage.client).countingKeys();
+          CoordinatedTimers<String> timers = Coordinator.of(tap.client()).timers(NAME, Codec.UTF8);
+          assertThat(timers.counts().delayed()).isEqualTo(51);
+          assertThat(requests(tap)).isEqualTo(1);
+          assertThat(tap.keysReceived.get()).isZero();
+          timers.pause("one");
+          assertThat(requests(tap)).isEqualTo(1 + 2);
+
+          timers.onDue(4, timer -> stage.runs.add(timer.key()));
+          stage.jumpTo("12:59");
+          tap.calls.clear();
+          stage.pass(120);
+          assertThat(requests(tap)).as("at its due time").isZero();
+        });
+  }
+
   /** The races of the instances vary a small burst by a tenth, so that case takes a mean. */
   @ParameterizedTest
   @CsvSource({"50,6", "500,1"})

@@ -59,7 +59,15 @@ class TimerMutationTest extends PlantedBugs {
                 "TimerState",
                 "wasReplay ? due : nextAfter(claimed.runAt().orElseThrow(), covered)",
                 "ScheduleText.parse(schedule).next(wasReplay ? due.orElse(covered) : covered)")
-            .detectedBy(TimerFailuresSimulationTest.class));
+            .detectedBy(TimerFailuresSimulationTest.class),
+        bug("a paused timer runs", "TimerState", "isPaused ? replay : runAt()", "runAt()")
+            .detectedBy(TimerPauseFaultsSimulationTest.class),
+        bug(
+                "a resumed timer still counts as paused",
+                "TimerWrites",
+                "after.isPaused() != before.isPaused()",
+                "after.isPaused()")
+            .detectedBy(TimerPauseFaultsSimulationTest.class));
   }
 
   private static Mutation inFaults(String name, String type, String original, String replacement) {
