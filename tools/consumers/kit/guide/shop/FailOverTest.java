@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.testkit.cluster.TestCluster;
@@ -18,6 +20,8 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -123,6 +127,41 @@ class FailOverTest {
             SQLIntegrityConstraintViolationException.class, () -> saveReport(database, old));
       }
       assertFalse(old.isHeld());
+    }
+  }
+
+  /** Your code. */
+  static class Payments {
+    final List<String> charged = new ArrayList<>();
+
+    synchronized void charge(String order) {
+      if (!charged.contains(order)) {
+        charged.add(order);
+      }
+    }
+  }
+
+  @Test
+  void aSecondDeliveryChargesNothing(TestCluster cluster) throws Exception {
+    Payments payments = new Payments();
+    AtomicInteger deliveries = new AtomicInteger();
+    try (Coordinator anna = instance(cluster)) {
+      CoordinatedQueue<String> orders = anna.queue("orders", Codec.UTF8);
+      orders.put("order 7");
+      orders.onItem(
+          1,
+          order -> {
+            payments.charge(order);
+            if (deliveries.incrementAndGet() == 1) {
+              Thread.sleep(WAIT.toMillis()); // Holds back the acknowledgement.
+            }
+          });
+      cluster.await("the first delivery", () -> deliveries.get() == 1);
+
+      cluster.faults().expire("orders");
+
+      cluster.await("the second delivery", () -> deliveries.get() == 2);
+      assertEquals(List.of("order 7"), payments.charged);
     }
   }
 }

@@ -342,6 +342,10 @@ public final class Faults implements Timeline.Source {
    * session ends as soon as the work has. If several sessions hold the name, as with a semaphore,
    * the oldest holder loses its session.
    *
+   * <p>For a queue or timers, it ends the session of the item that has been taken for the longest
+   * time, so that item is delivered again. A lock, a leadership or a job of the same name comes
+   * first.
+   *
    * @param name the name as the application writes it; the client's key prefix may precede it
    * @throws IllegalStateException if the name gets no holder within two seconds; the message lists
    *     the names that are held

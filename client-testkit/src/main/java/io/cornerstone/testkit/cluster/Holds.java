@@ -24,6 +24,8 @@ final class Holds {
   private static final Pattern JOB =
       Pattern.compile("(.*?)cornerstone/jobs/live/(.+)!(running|instances)", Pattern.DOTALL);
   private static final Pattern READ_OR_WRITE = Pattern.compile("/(read|write)\\z");
+  private static final Pattern TAKEN = Pattern.compile("(.+?)(!timers)?/taken", Pattern.DOTALL);
+  private static final Pattern ITEM_ID = Pattern.compile("[0-9a-f]{8}-[0-9a-f]{16}-[^/]+");
   private static final Pattern BOOKKEEPING =
       Pattern.compile("!(about|release|force|partitions/[a-z]+)\\z");
   private static final int LISTED_MAX = 50;
@@ -32,6 +34,9 @@ final class Holds {
 
   /** The places under {@code a/read} and {@code a/write}, as those of the read-write lock a. */
   private final List<Place> readersAndWriters;
+
+  /** The taken items, by the name of their queue or their timers. */
+  private final List<Place> takenItems;
 
   /**
    * A key with which a session holds a name, or waits for it.
@@ -52,11 +57,19 @@ final class Holds {
    * @param keyPrefixes returns the key prefix of the client that keeps a lease alive
    */
   Holds(List<KeyValue> store, Function<LeaseId, String> keyPrefixes) {
-    this.places =
+    List<KeyValue> leased =
         store.stream()
             .filter(kv -> !kv.lease().isNone())
             .sorted(Comparator.comparingLong(KeyValue::createRevision))
-            .flatMap(kv -> place(kv, keyPrefixes.apply(kv.lease())).stream())
+            .toList();
+    Function<KeyValue, Stream<Place>> placeOf =
+        kv -> place(kv, keyPrefixes.apply(kv.lease())).stream();
+    this.places = leased.stream().flatMap(placeOf).toList();
+    this.takenItems =
+        leased.stream()
+            .filter(kv -> ITEM_ID.matcher(kv.value().utf8()).matches())
+            .flatMap(placeOf)
+            .flatMap(place -> asItem(place).stream())
             .toList();
     this.readersAndWriters = places.stream().flatMap(place -> asPart(place).stream()).toList();
   }
@@ -66,6 +79,14 @@ final class Holds {
     return READ_OR_WRITE.matcher(place.name()).find()
         ? Optional.of(
             new Place(whole, place.keyPrefix(), whole + "/", place.lease(), place.canHold()))
+        : Optional.empty();
+  }
+
+  private static Optional<Place> asItem(Place place) {
+    Matcher taken = TAKEN.matcher(place.fullName());
+    return taken.matches()
+        ? Optional.of(
+            new Place(taken.group(1), place.keyPrefix(), place.keys(), place.lease(), true))
         : Optional.empty();
   }
 
@@ -93,7 +114,9 @@ final class Holds {
    * @throws IllegalStateException if the name is held under several key prefixes
    */
   Optional<Place> holder(String name) {
-    return holder(name, places).or(() -> holder(name, readersAndWriters));
+    return holder(name, places)
+        .or(() -> holder(name, readersAndWriters))
+        .or(() -> holder(name, takenItems));
   }
 
   private static Optional<Place> holder(String name, List<Place> places) {
@@ -129,7 +152,7 @@ final class Holds {
   /** Returns the names that are held, for a message. */
   String describe() {
     TreeSet<String> names =
-        places.stream()
+        Stream.concat(places.stream(), takenItems.stream())
             .filter(Place::canHold)
             .map(Place::name)
             .collect(Collectors.toCollection(TreeSet::new));
