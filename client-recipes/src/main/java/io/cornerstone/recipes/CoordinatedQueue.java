@@ -94,6 +94,12 @@ public final class CoordinatedQueue<T> {
     return context.get(producer.during(shared -> shared.submit(encoded, options)));
   }
 
+  /** As {@link #put(Object, ItemOptions, Duration)}, with the default options. */
+  @CanIgnoreReturnValue
+  public String put(T payload, Duration timeout) throws InterruptedException, TimeoutException {
+    return put(payload, ItemOptions.DEFAULT, timeout);
+  }
+
   /**
    * As {@link #put(Object, ItemOptions)}, but waits for a limited time; see {@link
    * WorkQueue#submit(Object, ItemOptions, Duration)}.
@@ -214,6 +220,16 @@ public final class CoordinatedQueue<T> {
   public List<DeadLetter<T>> deadLettersAfter(String itemId, int count)
       throws InterruptedException {
     return context.get(queue.deadLetters().after(itemId, count));
+  }
+
+  /** The dead letter with this id, if there is one; see {@link DeadLetters#get}. */
+  public Optional<DeadLetter<T>> deadLetter(String itemId) throws InterruptedException {
+    return context.get(queue.deadLetters().get(itemId));
+  }
+
+  /** Deletes a dead letter permanently; see {@link DeadLetters#delete}. */
+  public void delete(DeadLetter<T> letter) throws InterruptedException {
+    context.get(queue.deadLetters().delete(letter));
   }
 
   /** Returns a dead letter to the queue; see {@link DeadLetters#replay}. */

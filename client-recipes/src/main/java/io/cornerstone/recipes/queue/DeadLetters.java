@@ -71,6 +71,21 @@ public final class DeadLetters<T> {
         KeyOrder.successor(last), Arguments.requireInRange(count, 1, LIST_MAX, "count"), List.of());
   }
 
+  /**
+   * The dead letter with this id; empty if the item is no dead letter, or is gone.
+   *
+   * @param itemId from {@link WorkQueue#submit} or {@link Delivery#itemId}
+   * @throws IllegalArgumentException if no item can have this id
+   */
+  public CompletableFuture<Optional<DeadLetter<T>>> get(String itemId) {
+    Bytes key = spec.layout().dead(ItemIds.requireId(requireNonNull(itemId, "itemId")));
+    return client
+        .kv()
+        .get(key)
+        .thenCompose(found -> withPayloads(entries(found).toList()))
+        .thenApply(letters -> letters.stream().findFirst());
+  }
+
   /** Reads on until the page is full, since some keys may be no letters. */
   private CompletableFuture<List<DeadLetter<T>>> page(
       Bytes from, int count, List<DeadLetter<T>> before) {

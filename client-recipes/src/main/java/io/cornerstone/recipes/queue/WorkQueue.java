@@ -154,7 +154,16 @@ public final class WorkQueue<T> implements AutoCloseable {
    */
   @SuppressWarnings("NullAway") // Null is the only value of Void.
   public CompletableFuture<Void> put(T payload, ItemOptions options) {
-    return put(payload, options, null, id -> null);
+    return put(payload, options, true, null, id -> null);
+  }
+
+  /**
+   * Adds an item with {@link ItemOptions#DEFAULT}, and waits for a limited time, as {@link
+   * #submit(Object, ItemOptions, Duration)} does.
+   */
+  @SuppressWarnings("NullAway") // Null is the only value of Void.
+  public CompletableFuture<Void> put(T payload, Duration timeout) {
+    return put(payload, ItemOptions.DEFAULT, true, requireWait(timeout), id -> null);
   }
 
   /**
@@ -165,7 +174,7 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<String> submit(T payload, ItemOptions options) {
-    return put(payload, options, null, Optional::orElseThrow);
+    return put(payload, options, true, null, Optional::orElseThrow);
   }
 
   /**
@@ -174,11 +183,15 @@ public final class WorkQueue<T> implements AutoCloseable {
    * call waits for up to another second, and then fails with {@link
    * io.cornerstone.client.IndeterminateException}.
    *
-   * @param timeout positive; below a second, it is extended until the cluster has answered once
+   * @param timeout may be zero; below a second, it is extended until the cluster has answered once
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<String> submit(T payload, ItemOptions options, Duration timeout) {
-    return put(payload, options, Arguments.requireTimeout(timeout), Optional::orElseThrow);
+    return put(payload, options, true, requireWait(timeout), Optional::orElseThrow);
+  }
+
+  private static Duration requireWait(Duration timeout) {
+    return Arguments.requireNotNegative(timeout, "timeout");
   }
 
   /**
@@ -189,15 +202,17 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<Boolean> offer(T payload, ItemOptions options) {
-    return put(payload, options, Duration.ZERO, Optional::isPresent);
+    return put(payload, options, false, null, Optional::isPresent);
   }
 
   /**
-   * @param timeout zero for an offer, and null for no limit
+   * @param canWait false for an offer, which a full queue refuses
+   * @param timeout null for no limit
    */
   private <R> CompletableFuture<R> put(
       T payload,
       ItemOptions options,
+      boolean canWait,
       @Nullable Duration timeout,
       Function<Optional<String>, R> toResult) {
     beginUse();
@@ -221,11 +236,11 @@ public final class WorkQueue<T> implements AutoCloseable {
             spec.dueMillis(options.delay()),
             options.deduplicationKey().map(ItemIds::hash).orElse(null),
             tracer.onPut(name(), stored),
-            timeout == null || !timeout.isZero(),
-            timeout == null && options.resends(),
+            canWait,
+            canWait && timeout == null && options.resends(),
             stored);
     transactions.onImmediateWrite(CallerTransactions.Recipe.QUEUE, name());
-    var unusedUse = producer.during(open -> open.put(put, put.canWait() ? timeout : null));
+    var unusedUse = producer.during(open -> open.put(put, timeout));
     return result;
   }
 

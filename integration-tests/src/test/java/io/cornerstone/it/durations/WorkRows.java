@@ -32,6 +32,7 @@ record WorkRows(Rows rows) {
   void add() {
     addLimits();
     addWaits();
+    addPuts();
     addItems();
     addJobs();
   }
@@ -95,6 +96,9 @@ record WorkRows(Rows rows) {
           CoordinatedQueue<String> queue = queue(rig, QueueOptions.DEFAULT);
           rig.assertWaits(() -> queue.put("item"), () -> assertThat(queue.poll(time)).isPresent());
         });
+  }
+
+  private void addPuts() {
     rows.simulated(
         "WorkQueue.submit(Object, ItemOptions, Duration)",
         (rig, time) -> {
@@ -103,6 +107,21 @@ record WorkRows(Rows rows) {
           rig.assertWaits(
               () -> queue.cancel(first),
               () -> rig.await(queue.async().submit("second", ItemOptions.DEFAULT, time)));
+        });
+    rows.simulated(
+        "WorkQueue.put(Object, Duration)",
+        (rig, time) -> {
+          CoordinatedQueue<String> queue = queue(rig, QueueOptions.DEFAULT.withCapacity(1));
+          String first = queue.put("first");
+          rig.assertWaits(
+              () -> queue.cancel(first), () -> rig.await(queue.async().put("second", time)));
+        });
+    rows.simulated(
+        "CoordinatedQueue.put(Object, Duration)",
+        (rig, time) -> {
+          CoordinatedQueue<String> queue = queue(rig, QueueOptions.DEFAULT.withCapacity(1));
+          String first = queue.put("first");
+          rig.assertWaits(() -> queue.cancel(first), () -> queue.put("second", time));
         });
     rows.simulated(
         "CoordinatedQueue.put(Object, ItemOptions, Duration)",
