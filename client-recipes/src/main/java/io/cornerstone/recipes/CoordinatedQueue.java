@@ -55,7 +55,8 @@ public final class CoordinatedQueue<T> {
     /**
      * Handles a payload. If it throws, the item is delivered again after a {@linkplain
      * QueueOptions#withBackoff back-off}; a {@link
-     * io.cornerstone.recipes.queue.PermanentFailureException} makes it a dead letter at once.
+     * io.cornerstone.recipes.queue.PermanentFailureException} makes it a dead letter at once. A
+     * {@link io.cornerstone.recipes.queue.PostponeException} delays it without using up a delivery.
      */
     void handle(T payload) throws Exception;
   }
@@ -290,9 +291,11 @@ public final class CoordinatedQueue<T> {
    * consumer. Items are then handled in order, also across failures and changes of the consumer.
    *
    * <p>An item whose handler throws is tried again after the {@linkplain QueueOptions#withBackoff
-   * back-off}, and later items wait. They go on when it has become a dead letter. An item whose
-   * handler is interrupted, also by your own code, returns to its place, and the attempts of that
-   * call no longer count. The call goes on after {@link Coordinator#prepareToClose}.
+   * back-off}, and later items wait. They go on when it has become a dead letter. They also wait
+   * for an item that its handler has {@linkplain io.cornerstone.recipes.queue.PostponeException
+   * postponed}; the next consumer does not know that delay. An item whose handler is interrupted,
+   * also by your own code, returns to its place, and the attempts of that call no longer count. The
+   * call goes on after {@link Coordinator#prepareToClose}.
    *
    * @throws IllegalStateException if the calling thread does not work under a hold, or the queue
    *     has a visibility timeout

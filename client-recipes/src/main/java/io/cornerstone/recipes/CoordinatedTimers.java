@@ -64,7 +64,8 @@ public final class CoordinatedTimers<T> {
     /**
      * Handles a run. If it throws, the run is repeated after a {@linkplain QueueOptions#withBackoff
      * back-off}; a {@link io.cornerstone.recipes.queue.PermanentFailureException} makes it a dead
-     * letter at once. It must end soon after an interrupt.
+     * letter at once. A {@link io.cornerstone.recipes.queue.PostponeException} delays it without
+     * using up an attempt. It must end soon after an interrupt.
      */
     void handle(TimerRun<T> timer) throws Exception;
   }

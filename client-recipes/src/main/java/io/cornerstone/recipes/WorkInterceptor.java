@@ -77,7 +77,8 @@ public interface WorkInterceptor {
     /**
      * Whether the work was told to stop, or has thrown during a shutdown. Its exception is then no
      * fault of the work, and its return no proof that it is complete. False after the timeout of a
-     * job or an item, which is a failure.
+     * job or an item, which is a failure. A handler that postpones its item during a shutdown is
+     * not cut off.
      */
     boolean isCutOff();
   }

@@ -6,11 +6,15 @@ import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.queue.DeadLetter;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.PermanentFailureException;
+import io.cornerstone.recipes.queue.PostponeException;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
+import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** The code of {@code docs/recipes/queues.md}. */
 @SuppressWarnings("UnusedVariable")
@@ -53,6 +57,26 @@ abstract class QueuesPage extends Surroundings {
             throw new PermanentFailureException("the photo has no name");
           }
           shrink(photo);
+        });
+  }
+
+  abstract HttpResponse<Void> post(String event) throws IOException;
+
+  void postponing() {
+    CoordinatedQueue<String> webhooks = coordinator.queue("webhooks", Codec.UTF8);
+    webhooks.onItem(
+        4,
+        event -> {
+          HttpResponse<Void> response = post(event);
+          Optional<String> wait = response.headers().firstValue("Retry-After");
+          if (response.statusCode() == 429 && wait.isPresent()) {
+            // The header may also be a date, which this example treats as a failure.
+            long seconds = Math.max(1, Long.parseLong(wait.get()));
+            throw new PostponeException(Duration.ofSeconds(seconds));
+          }
+          if (response.statusCode() >= 300) {
+            throw new IOException("status " + response.statusCode());
+          }
         });
   }
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * beside these steps.
  */
 final class Feed {
-  private static final Logger LOG = LoggerFactory.getLogger(Feed.class);
+  private static final Log LOG = Log.of(Feed.class);
   private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
   private static final Duration NO_ROOM_PAUSE = Duration.ofSeconds(3);
 

@@ -49,7 +49,7 @@ public interface RecipeObserver extends ClientObserver {
   /**
    * Called when a job, a handler or a task is complete or has failed. Work fails at the moment of
    * its timeout, even if it still runs. Each run causes one call of this method or of {@link
-   * #handlerCutOff}.
+   * #handlerCutOff}, unless it has postponed its item or timer.
    */
   default void handlerEnded(String kind, String name, Duration took, boolean hasFailed) {}
 

@@ -70,7 +70,7 @@ final class Claims<T> {
   /** Bounds that pause, so that an attempt that was slow does not delay the next one as much. */
   private static final long PAUSE_NANOS_MAX = Duration.ofMillis(20).toNanos();
 
-  private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
+  private static final Log LOG = Log.of(WorkQueue.class);
 
   private final QueueSpec<T> spec;
   private final QueueKeys layout;

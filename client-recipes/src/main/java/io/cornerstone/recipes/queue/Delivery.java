@@ -28,9 +28,9 @@ import java.util.concurrent.CompletableFuture;
  * <p>Only this process enforces the visibility timeout. If it is frozen or cut off, the item
  * returns when its session ends.
  *
- * <p>The first call of {@code ack}, {@code nack}, {@code fail}, {@code release} or {@code close}
- * that succeeds determines the result; later ones have no effect. All but {@code ack} first stop
- * the work in {@link #call}, as the release of a lock does. Thread-safe.
+ * <p>The first call of {@code ack}, {@code nack}, {@code postpone}, {@code fail}, {@code release}
+ * or {@code close} that succeeds determines the result; later ones have no effect. All but {@code
+ * ack} first stop the work in {@link #call}, as the release of a lock does. Thread-safe.
  *
  * @param <T> the type of the payload
  */
@@ -45,7 +45,9 @@ public interface Delivery<T> extends Hold {
   /** Identifies the item; the same for each of its deliveries. */
   String itemId();
 
-  /** How often the item has been delivered, this time included. */
+  /**
+   * How often the item has been delivered, this time included. Postponed deliveries do not count.
+   */
   int deliveries();
 
   /** Removes the item from the queue after it was handled. See {@link #ack(List)}. */
@@ -101,10 +103,27 @@ public interface Delivery<T> extends Hold {
   CompletableFuture<Void> nack(Duration delay);
 
   /**
+   * Returns the item to the queue for a delay, and does not count this delivery. So the item never
+   * becomes a dead letter by this call. It keeps its id, its position and its deduplication key,
+   * and no error is stored. Has no effect if the item was lost. A full store refuses the delay; the
+   * item then returns at once, and the delivery counts.
+   *
+   * <p>The default is for stand-ins of this interface, and only calls {@link #nack(Duration)}.
+   *
+   * @param delay a negative one counts as zero
+   * @see PostponeException
+   */
+  @CanIgnoreReturnValue
+  default CompletableFuture<Void> postpone(Duration delay) {
+    return nack(delay);
+  }
+
+  /**
    * Gives the item back as a {@link Worker} does when its handler throws. The cause is {@linkplain
    * DeadLetter#lastFailure kept with the item}, which is delivered again after the {@linkplain
    * QueueOptions#withBackoff back-off}. It becomes a dead letter instead after the last permitted
-   * delivery, or for a {@link PermanentFailureException}. Has no effect if the item was lost.
+   * delivery, or for a {@link PermanentFailureException}. A {@link PostponeException} {@linkplain
+   * #postpone postpones} it. Has no effect if the item was lost.
    *
    * <p>The default is for stand-ins of this interface, and only calls {@link #nack()}.
    */

@@ -183,7 +183,9 @@ final class DeliveryEnd {
     begin(
         next,
         () -> {
-          spec.reportFailure();
+          if (!way.isPostponed()) {
+            spec.reportFailure();
+          }
           afterWork(workStopped, next, () -> settle(ops, next));
         },
         before ->

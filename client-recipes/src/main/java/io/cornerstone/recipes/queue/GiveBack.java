@@ -16,12 +16,27 @@ import org.jspecify.annotations.Nullable;
  * @param isFinal whether it becomes a dead letter
  * @param dueMillis otherwise, when it can be taken again; 0 for at once
  * @param failure to keep with the item; null to leave an earlier one
+ * @param isPostponed whether the delivery is neither counted nor a failure
  */
-record GiveBack(boolean isFinal, long dueMillis, @Nullable ItemFailure failure) {
-  /** The transaction that ends a delivery. Its count shows that the worker has not died. */
-  List<Op> ops(QueueKeys layout, Delivery<?> delivery) {
+record GiveBack(
+    boolean isFinal, long dueMillis, @Nullable ItemFailure failure, boolean isPostponed) {
+  GiveBack(boolean isFinal, long dueMillis, @Nullable ItemFailure failure) {
+    this(isFinal, dueMillis, failure, false);
+  }
+
+  static GiveBack postponed(long dueMillis) {
+    return new GiveBack(false, dueMillis, null, true);
+  }
+
+  /**
+   * The transaction that ends a delivery. Its count shows that the worker has not died. A postponed
+   * item keeps its earlier deaths, since its handler has not yet survived the work.
+   */
+  List<Op> ops(QueueKeys layout, TakenItem<?> delivery) {
     String id = delivery.itemId();
-    Bytes count = DeliveryCount.reported(delivery.deliveries()).encode();
+    Bytes count =
+        (isPostponed ? delivery.countBefore() : DeliveryCount.reported(delivery.deliveries()))
+            .encode();
     List<Op> ops = new ArrayList<>(List.of(Op.delete(delivery.key())));
     if (isFinal || dueMillis > 0) {
       Bytes entry = isFinal ? layout.dead(id) : layout.later(dueMillis, id);

@@ -7,6 +7,7 @@ import io.cornerstone.internal.environment.BackoffPolicy;
 import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.work.Attempts;
+import io.cornerstone.recipes.queue.internal.QueueAccess;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicReference;
@@ -36,7 +37,7 @@ record QueueSpec<T>(
         options,
         clock,
         new RecentRevision(clock),
-        Attempts.upTo(options.deliveriesMax(), PermanentFailureException.class),
+        QueueAccess.attempts(options),
         new SharedAcks(),
         new AtomicReference<>(() -> {}));
   }

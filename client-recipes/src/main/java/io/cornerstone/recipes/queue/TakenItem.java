@@ -48,6 +48,8 @@ final class TakenItem<T> extends AbstractHold
   private final Slot run = new Slot();
   private final Slot seat = new Slot();
   private final DeliveryEnd end;
+  private volatile boolean wasEndedWhileHeld;
+  private volatile @Nullable Duration postponement;
 
   /**
    * @param place has the key of the delivery, but was never entered: transactions of the queue
@@ -219,7 +221,7 @@ final class TakenItem<T> extends AbstractHold
   @Override
   public CompletableFuture<Void> ack(List<Op> results) {
     List<Op> copy = List.copyOf(results);
-    work.detachCaller();
+    beforeEnd();
     return end.ack(copy);
   }
 
@@ -229,9 +231,25 @@ final class TakenItem<T> extends AbstractHold
   }
 
   @Override
+  public CompletableFuture<Void> postpone(Duration delay) {
+    Duration pause = ItemOptions.atLeastZero(delay);
+    if (isHeld()) {
+      postponement = pause;
+    }
+    return giveBack(GiveBack.postponed(spec.dueMillis(pause))).thenAccept(done -> {});
+  }
+
+  /** The delay, if {@link #postpone} has ended the delivery before any loss was known. */
+  Optional<Duration> postponement() {
+    return Optional.ofNullable(postponement);
+  }
+
+  @Override
   public CompletableFuture<Void> fail(Throwable cause) {
-    return giveBack(giveBacks.afterFailure(requireNonNull(cause, "cause"), isOverdue()))
-        .thenAccept(done -> {});
+    Optional<Duration> delay = spec.attempts().postponement(requireNonNull(cause, "cause"));
+    return delay.isPresent()
+        ? postpone(delay.get())
+        : giveBack(giveBacks.afterFailure(cause, isOverdue())).thenAccept(done -> {});
   }
 
   @Override
@@ -263,8 +281,20 @@ final class TakenItem<T> extends AbstractHold
   }
 
   private CompletableFuture<ReleaseOutcome> giveBack(GiveBack way) {
-    work.detachCaller();
+    beforeEnd();
     return end.giveBack(way, work::stopOthers);
+  }
+
+  private void beforeEnd() {
+    if (isHeld()) {
+      wasEndedWhileHeld = true;
+    }
+    work.detachCaller();
+  }
+
+  /** Whether a call has acknowledged the item or given it back before any loss was known. */
+  boolean wasEndedWhileHeld() {
+    return wasEndedWhileHeld;
   }
 
   @Override
@@ -300,7 +330,7 @@ final class TakenItem<T> extends AbstractHold
 
   /** Completes with what the caller has to send; empty if another settlement came first. */
   CompletableFuture<Optional<Ending>> beginAck(CompletableFuture<ReleaseOutcome> done) {
-    work.detachCaller();
+    beforeEnd();
     return end.beginAck(done);
   }
 }

@@ -67,6 +67,7 @@ public final class Worker<T> implements AutoCloseable {
      * @return operations to run in one transaction with the acknowledgement of the item; may be
      *     empty. They are ignored if the handler has ended the delivery itself.
      * @throws PermanentFailureException if the item should become a dead letter at once
+     * @throws PostponeException if the item should come again later, without using up a delivery
      * @throws Exception if the item should be delivered again
      */
     List<Op> handle(Delivery<T> item) throws Exception;
@@ -164,10 +165,12 @@ public final class Worker<T> implements AutoCloseable {
     // The thread of the task owns this.
     private List<Op> results = List.of();
 
+    private volatile boolean hasHandlerEndedDelivery;
+
     Handling(TakenItem<T> item) {
       this.item = item;
       WorkId id = WorkId.ofItem(queue.name(), item.itemId(), item.deliveries());
-      this.task = tasks.create(id, timeout);
+      this.task = tasks.create(id, timeout, attempts);
     }
 
     @Override
@@ -199,9 +202,14 @@ public final class Worker<T> implements AutoCloseable {
 
     private void handle() throws Exception {
       results = List.copyOf(requireNonNull(handler.handle(item), "the handler returned null"));
+      Optional<Duration> delay = item.postponement();
+      if (delay.isPresent()) {
+        throw new PostponeException(delay.get()); // Meters and spans then treat both ways alike.
+      }
     }
 
     private CompletableFuture<?> settle(WorkEnd end, Runnable takeNext) {
+      hasHandlerEndedDelivery = item.wasEndedWhileHeld();
       return switch (attempts.after(item.deliveries(), end)) {
         case DONE -> {
           CompletableFuture<Void> acknowledged = item.ack(results);
@@ -210,6 +218,7 @@ public final class Worker<T> implements AutoCloseable {
           }
           yield acknowledged.exceptionallyCompose(refusal -> giveBack(Failures.unwrap(refusal)));
         }
+        case POSTPONED -> item.postpone(((WorkEnd.Postponed) end).delay());
         case UNCOUNTED -> undo((WorkEnd.CutOff) end);
         case RETRY, GIVE_UP -> fail(end);
       };
@@ -238,7 +247,10 @@ public final class Worker<T> implements AutoCloseable {
     }
 
     private CompletableFuture<Void> giveBack(Throwable failure) {
-      LogContext.ofThisThread().run(() -> log(failure));
+      boolean isOwnEnd = hasHandlerEndedDelivery && failure instanceof HoldLostException;
+      if (!isOwnEnd) {
+        LogContext.ofThisThread().run(() -> log(failure));
+      }
       return item.fail(failure);
     }
 

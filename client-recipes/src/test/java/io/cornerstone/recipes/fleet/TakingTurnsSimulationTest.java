@@ -86,6 +86,28 @@ class TakingTurnsSimulationTest {
         });
   }
 
+  @Test
+  void aCallerOfTakeKeepsItsPlaceAfterAPostponement() {
+    run(
+        false,
+        4,
+        rig -> {
+          RareDelays.switchOff(rig.world);
+          WorkQueue<String> queue =
+              Coordinator.of(rig.fleet.start().client()).queue(Consumers.NAME, Codec.UTF8).async();
+          List<CompletableFuture<Delivery<String>>> takes = List.of(queue.take(), queue.take());
+          rig.fleet.advance(1_000);
+          rig.add(1);
+          List<Bytes> before = rig.line();
+
+          rig.put(0);
+          rig.world.await(rig.world.await(takes.get(0)).postpone(Duration.ofHours(1)));
+          rig.fleet.advance(1_000);
+
+          assertThat(rig.line()).isEqualTo(before);
+        });
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void instancesThatAreAllBrokenTakeTurnsAndRecover(boolean isOfTimers) {

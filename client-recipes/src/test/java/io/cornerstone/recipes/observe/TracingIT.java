@@ -20,6 +20,8 @@ import io.cornerstone.recipes.observe.Tracing.Adapter;
 import io.cornerstone.recipes.observe.micrometer.MicrometerInterceptor;
 import io.cornerstone.recipes.observe.opentelemetry.OpenTelemetryInterceptor;
 import io.cornerstone.recipes.queue.ItemOptions;
+import io.cornerstone.recipes.queue.PermanentFailureException;
+import io.cornerstone.recipes.queue.PostponeException;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.testkit.junit.WithCluster;
 import io.micrometer.core.instrument.Meter;
@@ -203,6 +205,36 @@ class TracingIT {
     assertThat(tracing.await("send full", 2))
         .filteredOn(put -> put.getStatus().getStatusCode() == StatusCode.ERROR)
         .hasSize(1);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OPEN_TELEMETRY", "MICROMETER"})
+  void aPostponedItemIsNoErrorAndKeepsItsTrace(Adapter adapter, Client client) throws Exception {
+    Tracing tracing = new Tracing(adapter);
+    AtomicInteger runs = new AtomicInteger();
+    try (Coordinator coordinator =
+        open(client, tracing.interceptor.around(WorkInterceptor.Invocation::proceed))) {
+      var queue = coordinator.queue("later", Codec.UTF8);
+      queue.put("7");
+      queue.startWorker(
+          1,
+          item -> {
+            switch (runs.incrementAndGet()) {
+              case 1 -> throw new IOException(new PostponeException(MOMENT));
+              case 2 -> item.postpone(MOMENT);
+              default -> throw new PermanentFailureException("no", new PostponeException(MOMENT));
+            }
+            return List.of();
+          });
+
+      List<SpanData> spans = tracing.await("process later", 3);
+      assertThat(spans)
+          .map(TracingIT::verdict)
+          .containsExactly("postponed", "postponed", "failed error");
+      assertThat(spans)
+          .map(SpanData::getTraceId)
+          .containsOnly(tracing.await("send later", 1).get(0).getTraceId());
+    }
   }
 
   /** Prometheus refuses a meter whose name it knows with other keys. */

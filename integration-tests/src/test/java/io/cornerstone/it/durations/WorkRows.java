@@ -17,6 +17,7 @@ import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.ItemOptions;
+import io.cornerstone.recipes.queue.PostponeException;
 import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
@@ -34,6 +35,7 @@ record WorkRows(Rows rows) {
     addWaits();
     addPuts();
     addItems();
+    addPostponements();
     addJobs();
   }
 
@@ -170,6 +172,23 @@ record WorkRows(Rows rows) {
           AtomicInteger steps = startHandler(rig, coordinator.queue(NAME, Codec.UTF8));
           coordinator.close();
           assertThat(steps).hasValue(2);
+        });
+  }
+
+  private void addPostponements() {
+    rows.simulated(
+        "Delivery.postpone(Duration)",
+        (rig, time) -> {
+          WorkQueue<String> queue = queue(rig, QueueOptions.DEFAULT).async();
+          rig.await(deliver(rig, queue).postpone(time));
+          assertOneStaysDelayed(rig, queue);
+        });
+    rows.simulated(
+        "PostponeException(Duration)",
+        (rig, time) -> {
+          WorkQueue<String> queue = queue(rig, QueueOptions.DEFAULT).async();
+          rig.await(deliver(rig, queue).fail(new PostponeException(time)));
+          assertOneStaysDelayed(rig, queue);
         });
   }
 

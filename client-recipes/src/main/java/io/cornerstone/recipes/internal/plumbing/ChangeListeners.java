@@ -37,14 +37,14 @@ public final class ChangeListeners<T> implements Registration {
   }
 
   /** Listeners that get each value. */
-  public ChangeListeners(Executor callbacks, Logger log, String subject) {
+  public ChangeListeners(Executor callbacks, Log log, String subject) {
     this(callbacks, log, subject, Backlog.EACH);
   }
 
   /**
    * @param subject names the values in the log
    */
-  public ChangeListeners(Executor callbacks, Logger log, String subject, Backlog backlog) {
+  public ChangeListeners(Executor callbacks, Log log, String subject, Backlog backlog) {
     this.backlog = backlog;
     this.callbacks = callbacks;
     this.log = log;

@@ -2,6 +2,9 @@ package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.plumbing.Failures;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -11,6 +14,7 @@ import java.util.function.Predicate;
 public final class Attempts {
   private final long max;
   private final Predicate<Throwable> isPermanent;
+  private final Function<Throwable, Optional<Duration>> delayOf;
 
   /** What follows an attempt. */
   public enum Sequel {
@@ -18,6 +22,8 @@ public final class Attempts {
     DONE,
     /** The attempt is taken back, because its work has not begun or a shutdown has cut it off. */
     UNCOUNTED,
+    /** The attempt is taken back, because its handler has asked for a delay. */
+    POSTPONED,
     /** The attempt counts, and another one follows. */
     RETRY,
     /** The attempt counts, and it was the last one. */
@@ -25,8 +31,14 @@ public final class Attempts {
   }
 
   private Attempts(long max, Predicate<Throwable> isPermanent) {
+    this(max, isPermanent, failure -> Optional.empty());
+  }
+
+  private Attempts(
+      long max, Predicate<Throwable> isPermanent, Function<Throwable, Optional<Duration>> delayOf) {
     this.max = max;
     this.isPermanent = isPermanent;
+    this.delayOf = delayOf;
   }
 
   /**
@@ -41,6 +53,25 @@ public final class Attempts {
   /** Allows a first attempt and {@code further} more, whatever their failures are. */
   public static Attempts firstAnd(int further) {
     return new Attempts(further + 1L, failure -> false);
+  }
+
+  /** Returns these rules, with a type of exception that postpones an attempt. */
+  public <X extends Throwable> Attempts postponedBy(Class<X> type, Function<X, Duration> delay) {
+    return new Attempts(
+        max,
+        isPermanent,
+        thrown -> Optional.of(thrown).filter(type::isInstance).map(type::cast).map(delay));
+  }
+
+  /**
+   * Returns the delay that an exception or one of its causes asks for. A permanent failure or a
+   * lost hold overrides its causes.
+   */
+  public Optional<Duration> postponement(Throwable thrown) {
+    return Failures.causes(thrown)
+        .takeWhile(cause -> !(cause instanceof HoldLostException) && !isPermanent.test(cause))
+        .flatMap(cause -> delayOf.apply(cause).stream())
+        .findFirst();
   }
 
   public boolean isLast(long attempt) {
@@ -65,6 +96,8 @@ public final class Attempts {
   public Sequel after(long attempt, WorkEnd end) {
     if (end instanceof WorkEnd.Returned) {
       return Sequel.DONE;
+    } else if (end instanceof WorkEnd.Postponed) {
+      return Sequel.POSTPONED;
     } else if (end instanceof WorkEnd.CutOff cutOff
         && (!cutOff.hasBegun() || cutOff.isShutdown())) {
       return Sequel.UNCOUNTED;

@@ -51,6 +51,11 @@ public record Runner(
     return new Task(this, id, Task.Role.RUN, timeout);
   }
 
+  /** As {@link #task(WorkId, Optional)}, for a handler, which can postpone its attempt. */
+  public Task task(WorkId id, Optional<Duration> timeout, Attempts attempts) {
+    return new Task(this, id, Task.Role.RUN, timeout, attempts);
+  }
+
   WorkMeter startMeter(WorkId id) {
     return WorkMeter.start(work.client(), id);
   }

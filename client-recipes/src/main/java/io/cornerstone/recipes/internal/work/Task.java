@@ -47,6 +47,9 @@ public final class Task {
   private final Role role;
   private final Optional<Duration> timeout;
 
+  /** This is null for work that cannot be postponed. */
+  private final @Nullable Attempts attempts;
+
   private final CompletableFuture<TimeoutException> timedOut = new ParkingFuture<>();
 
   /** This is null until the task has started on its thread. */
@@ -76,6 +79,16 @@ public final class Task {
   }
 
   Task(Runner runner, WorkId id, Role role, Optional<Duration> timeout) {
+    this(runner, id, role, timeout, null);
+  }
+
+  Task(
+      Runner runner,
+      WorkId id,
+      Role role,
+      Optional<Duration> timeout,
+      @Nullable Attempts attempts) {
+    this.attempts = attempts;
     this.runner = runner;
     this.id = id;
     this.role = role;
@@ -293,7 +306,7 @@ public final class Task {
   }
 
   /** The call of the work through the interceptor. */
-  private final class Call implements WorkInterceptor.Invocation {
+  final class Call implements WorkInterceptor.Invocation {
     private final Code code;
     private final Execution stops = requireNonNull(activity).beginRun();
     private final Thread thread = Thread.currentThread();
@@ -368,7 +381,18 @@ public final class Task {
         Cause cause = stops.isStopped() ? Cause.INTERRUPTED : Cause.THREW_AT_SHUTDOWN;
         return new CutOff(cause, Optional.ofNullable(thrown), Optional.empty());
       }
+      Optional<Duration> delay = postponement(thrown);
+      if (delay.isPresent()) {
+        return new WorkEnd.Postponed(delay.get());
+      }
       return thrown == null ? new WorkEnd.Returned() : new WorkEnd.Failed(thrown, context);
+    }
+
+    /** Returns the delay that an exception of this work asks for. A timeout overrides it. */
+    Optional<Duration> postponement(@Nullable Throwable ofWork) {
+      return attempts == null || ofWork == null || stops.has(Reason.TIMEOUT)
+          ? Optional.empty()
+          : attempts.postponement(ofWork);
     }
 
     /** Attaches the exception of the work to those that report its stop. */
@@ -412,7 +436,8 @@ public final class Task {
 
     @Override
     public boolean isCutOff() {
-      return !stops.has(Reason.TIMEOUT) && (stops.isStopped() || (thrown != null && isClosing()));
+      boolean hasFailedAtShutdown = thrown != null && isClosing() && postponement(thrown).isEmpty();
+      return !stops.has(Reason.TIMEOUT) && (stops.isStopped() || hasFailedAtShutdown);
     }
 
     @Override

@@ -43,6 +43,11 @@ public final class Tasks implements Executor {
     return runner.task(id, timeout);
   }
 
+  /** Creates the task of a handler, which can postpone its attempt. */
+  public Task create(WorkId id, Optional<Duration> timeout, Attempts attempts) {
+    return runner.task(id, timeout, attempts);
+  }
+
   /** Creates the task for a loop of ours, which runs the work of the user as tasks of their own. */
   public Task createLoop(WorkId id) {
     return new Task(runner, id, Task.Role.LOOP, Optional.empty());

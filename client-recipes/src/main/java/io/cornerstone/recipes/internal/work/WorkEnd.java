@@ -3,12 +3,16 @@ package io.cornerstone.recipes.internal.work;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.context.LogContext;
 import io.cornerstone.recipes.internal.plumbing.Failures;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Says how a {@link Task} has ended. The recipe that has started it says what follows. */
 public sealed interface WorkEnd {
   /** The work is complete. */
   record Returned() implements WorkEnd {}
+
+  /** The handler of an item or a timer has asked for another attempt after a delay. */
+  record Postponed(Duration delay) implements WorkEnd {}
 
   /**
    * The work has thrown on a healthy instance, has exceeded a timeout, or has got no thread.

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures one run of the user's work for the observers of a client. A run counts once: as
- * complete, as failed or as cut off. Work that has never begun does not count.
+ * complete, as failed or as cut off. Work that has never begun, or was postponed, does not count.
  */
 final class WorkMeter {
   /** Measures nothing. */
@@ -35,7 +35,9 @@ final class WorkMeter {
 
   /** Counts the run. Only the first call has an effect. */
   void count(WorkEnd end) {
-    if (start == null || !hasCounted.compareAndSet(false, true)) {
+    if (start == null
+        || !hasCounted.compareAndSet(false, true)
+        || end instanceof WorkEnd.Postponed) {
       return;
     }
     String kind = start.id().kind().recipe().label();

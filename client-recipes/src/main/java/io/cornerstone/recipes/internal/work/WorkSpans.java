@@ -3,6 +3,7 @@ package io.cornerstone.recipes.internal.work;
 import io.cornerstone.recipes.WorkInterceptor.Invocation;
 import io.cornerstone.recipes.internal.work.WorkId.Kind;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Decides for all adapters of tracers which work gets a span, and what that span says. */
 public final class WorkSpans {
@@ -58,10 +59,23 @@ public final class WorkSpans {
         "messaging.destination.name", queue);
   }
 
-  public static String outcome(Invocation work, boolean hasThrown) {
+  public static String outcome(Invocation work, @Nullable Throwable thrown) {
     if (work.isCutOff()) {
       return "cut-off";
+    } else if (isPostponed(work, thrown)) {
+      return "postponed";
     }
-    return hasThrown ? "failed" : "ok";
+    return thrown != null ? "failed" : "ok";
+  }
+
+  /** Returns what the span records as its error, or null. */
+  public static @Nullable Throwable error(Invocation work, @Nullable Throwable thrown) {
+    return work.isCutOff() || isPostponed(work, thrown) ? null : thrown;
+  }
+
+  private static boolean isPostponed(Invocation work, @Nullable Throwable thrown) {
+    return work instanceof NestedInvocation nested
+        ? isPostponed(nested.work(), thrown)
+        : work instanceof Task.Call call && call.postponement(thrown).isPresent();
   }
 }

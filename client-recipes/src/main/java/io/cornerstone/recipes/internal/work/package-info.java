@@ -17,10 +17,10 @@
  *       the work. Each records its reason in the run's {@code Execution}, which the work cannot
  *       clear. The execution closes the work's resources and interrupts the thread. On a virtual
  *       thread it first waits for those resources. Spring's guard asks it before each commit.
- *   <li>{@code Task} reads the {@code WorkEnd} from those reasons: {@code Returned}, {@code Failed}
- *       or {@code CutOff}. {@code WorkMeter} counts it, and {@code Attempts} says whether the
- *       attempt counts and was the last. The recipe only says what follows ({@code
- *       docs/recipes/work.md}).
+ *   <li>{@code Task} reads the {@code WorkEnd} from those reasons: {@code Returned}, {@code
+ *       Failed}, {@code Postponed} or {@code CutOff}. {@code WorkMeter} counts it, and {@code
+ *       Attempts} says whether the attempt counts and was the last. The recipe only says what
+ *       follows ({@code docs/recipes/work.md}).
  * </ol>
  *
  * <p>{@code WorkContext} is the one thread-local that says which work a thread is in: its

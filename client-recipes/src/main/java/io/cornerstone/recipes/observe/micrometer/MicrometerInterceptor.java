@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A run starts a trace. A put and a {@code once} are children of their caller's span. A delivery
  * is a child of its put, if the tracer propagates in the format of W3C or B3. The task of a leader
  * or a partition can run for days, so it gets only a short observation if it fails. Work that is
- * {@linkplain Invocation#isCutOff cut off} is no error. Names are keys of high cardinality, so they
- * reach spans and no meters. Thread-safe.
+ * {@linkplain Invocation#isCutOff cut off} or postponed is no error. Names are keys of high
+ * cardinality, so they reach spans and no meters. Thread-safe.
  */
 public final class MicrometerInterceptor implements WorkInterceptor {
   private final ObservationRegistry registry;
@@ -88,8 +88,8 @@ public final class MicrometerInterceptor implements WorkInterceptor {
   }
 
   private static void stop(Observation observation, Invocation work, @Nullable Throwable thrown) {
-    observation.lowCardinalityKeyValue(WorkSpans.OUTCOME, WorkSpans.outcome(work, thrown != null));
-    stop(observation, work.isCutOff() ? null : thrown);
+    observation.lowCardinalityKeyValue(WorkSpans.OUTCOME, WorkSpans.outcome(work, thrown));
+    stop(observation, WorkSpans.error(work, thrown));
   }
 
   private static void stop(Observation observation, @Nullable Throwable failure) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A run starts a trace. A put and a {@code once} are children of their caller's span. A delivery
  * is a child of its put, and has a link to it. The task of a leader or a partition can run for
  * days, so it gets only a short span if it fails. Work that is {@linkplain Invocation#isCutOff cut
- * off} is no error. Spans contain no payloads. Thread-safe.
+ * off} or postponed is no error. Spans contain no payloads. Thread-safe.
  */
 public final class OpenTelemetryInterceptor implements WorkInterceptor {
   private final Tracer tracer;
@@ -98,8 +98,8 @@ public final class OpenTelemetryInterceptor implements WorkInterceptor {
   }
 
   private static void end(Span span, Invocation work, @Nullable Throwable thrown) {
-    span.setAttribute(WorkSpans.OUTCOME, WorkSpans.outcome(work, thrown != null));
-    end(span, work.isCutOff() ? null : thrown);
+    span.setAttribute(WorkSpans.OUTCOME, WorkSpans.outcome(work, thrown));
+    end(span, WorkSpans.error(work, thrown));
   }
 
   private static void end(Span span, @Nullable Throwable failure) {

@@ -2,8 +2,12 @@ package io.cornerstone.recipes.queue.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.recipes.internal.work.Attempts;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.Delivery;
+import io.cornerstone.recipes.queue.PermanentFailureException;
+import io.cornerstone.recipes.queue.PostponeException;
+import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +27,12 @@ public abstract class QueueAccess {
   /** As {@link WorkQueue#take()}, by the rules of a worker. */
   public static <T> CompletableFuture<Delivery<T>> take(WorkQueue<T> queue, WorkerTakes takes) {
     return requireNonNull(instance).takeFrom(queue, takes);
+  }
+
+  /** The rules for the attempts at an item or a timer. */
+  public static Attempts attempts(QueueOptions options) {
+    return Attempts.upTo(options.deliveriesMax(), PermanentFailureException.class)
+        .postponedBy(PostponeException.class, PostponeException::delay);
   }
 
   protected abstract <T> CompletableFuture<Delivery<T>> takeFrom(

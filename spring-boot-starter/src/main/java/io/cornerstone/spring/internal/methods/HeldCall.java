@@ -35,7 +35,8 @@ public final class HeldCall {
   private static final Log LOG = Log.of(HeldCall.class);
 
   /** The methods by which a holder ends a hold or a delivery. */
-  private static final Set<String> ENDINGS = Set.of("release", "close", "ack", "nack", "fail");
+  private static final Set<String> ENDINGS =
+      Set.of("release", "close", "ack", "nack", "postpone", "fail");
 
   /** Whether this call has the lock or the leadership with a name. */
   private final Predicate<String> holds;

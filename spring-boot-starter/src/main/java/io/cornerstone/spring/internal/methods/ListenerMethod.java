@@ -3,7 +3,10 @@ package io.cornerstone.spring.internal.methods;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.text.Log;
+import io.cornerstone.recipes.internal.work.Attempts;
 import io.cornerstone.recipes.queue.Delivery;
+import io.cornerstone.recipes.queue.PermanentFailureException;
+import io.cornerstone.recipes.queue.PostponeException;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.Worker;
 import io.cornerstone.spring.QueueErrorHandler;
@@ -36,6 +39,11 @@ final class ListenerMethod implements BackgroundMethod {
           "com.fasterxml.jackson.databind.JsonNode",
           "tools.jackson.databind.JsonNode",
           "com.google.gson.JsonElement");
+
+  /** Recognizes a postponement as the worker does. */
+  private static final Attempts ATTEMPTS =
+      Attempts.upTo(0, PermanentFailureException.class)
+          .postponedBy(PostponeException.class, PostponeException::delay);
 
   private final Method method;
   private final String queueName;
@@ -155,6 +163,7 @@ final class ListenerMethod implements BackgroundMethod {
 
   /**
    * A call that was stopped bypasses the error handler, since its exception follows from the stop.
+   * So does a postponement, which is no failure.
    */
   private static void finish(
       HeldCall call, Delivery<?> item, QueueErrorHandler onError, Shutdown shutdown)
@@ -166,6 +175,7 @@ final class ListenerMethod implements BackgroundMethod {
           && !(e instanceof InterruptedException)
           && !Thread.currentThread().isInterrupted()
           && !call.isStopped()
+          && ATTEMPTS.postponement(e).isEmpty()
           && !shutdown.hasBegun()
           && item.isHeld()) {
         onError.handle(item, failure);

@@ -7,6 +7,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.CoordinatedQueue.Handler;
@@ -38,8 +39,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Handles the items of a queue one by one on the calling thread, for the owner of a partition. An
- * item that fails stays taken during its back-off, because later items would overtake a delayed
- * one.
+ * item that fails or is postponed stays taken during its pause, because later items would overtake
+ * a delayed one.
  *
  * @param <T> the type of the payloads
  */
@@ -62,7 +63,7 @@ public final class InOrderConsumer<T> {
     this.context = context;
     this.name = name;
     this.options = options;
-    this.attempts = Attempts.upTo(options.deliveriesMax(), PermanentFailureException.class);
+    this.attempts = QueueAccess.attempts(options);
     this.handler = handler;
   }
 
@@ -131,7 +132,7 @@ public final class InOrderConsumer<T> {
     Backoff pauses =
         new Backoff(Environment.of(context.client()), options.backoffFirst(), options.backoffMax());
     for (int attempt = item.deliveries(); ; attempt++) {
-      if (!(attempt(item, attempt, hung) instanceof WorkEnd.Failed failed)) {
+      if (!(countedAttempt(item, attempt, hung) instanceof WorkEnd.Failed failed)) {
         return Optional.empty();
       }
       ((QueueHold) item).endSeparation(); // The process has survived an attempt.
@@ -144,6 +145,19 @@ public final class InOrderConsumer<T> {
             : Optional.of(new PermanentFailureException("failed " + attempt + " times", cause));
       }
       backOff(pauses.next());
+    }
+  }
+
+  /** Repeats one attempt for as long as the handler postpones it. */
+  private WorkEnd countedAttempt(Delivery<T> item, int attempt, HungHandlers hung)
+      throws InterruptedException {
+    while (true) {
+      WorkEnd end = attempt(item, attempt, hung);
+      if (!(end instanceof WorkEnd.Postponed postponed)) {
+        return end;
+      }
+      ((QueueHold) item).endSeparation(); // Items of other queues must not wait for the delay.
+      backOff(Duration.ofNanos(TimeLimits.nanos(postponed.delay())));
     }
   }
 
@@ -179,7 +193,9 @@ public final class InOrderConsumer<T> {
   private WorkEnd attempt(Delivery<T> item, int attempt, HungHandlers hung)
       throws InterruptedException {
     Task task =
-        context.runner().task(WorkId.ofItem(name, item.itemId(), attempt), options.timeout());
+        context
+            .runner()
+            .task(WorkId.ofItem(name, item.itemId(), attempt), options.timeout(), attempts);
     WorkEnd end;
     try (Registration unused = hung.follow(task, (QueueHold) item, late -> false)) {
       end = task.runHere(() -> handler.handle(item.payload()));

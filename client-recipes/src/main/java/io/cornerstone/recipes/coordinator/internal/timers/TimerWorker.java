@@ -6,6 +6,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.BackoffPolicy;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.JobClock;
+import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.schedule.DueTimes;
@@ -26,7 +27,6 @@ import io.cornerstone.recipes.internal.work.WorkerSeries;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.ItemFailure;
-import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
@@ -88,7 +88,7 @@ public final class TimerWorker {
     this.context = context;
     this.keys = keys;
     this.options = options;
-    this.attempts = Attempts.upTo(options.deliveriesMax(), PermanentFailureException.class);
+    this.attempts = QueueAccess.attempts(options);
     this.handler = handler;
     this.tasks = context.runner().tasks();
     WorkerTakes takes = new WorkerTakes(attempts, false);
@@ -154,7 +154,8 @@ public final class TimerWorker {
       this.timer = new ClaimedTimer(context.client(), keys, delivery);
       this.attempt = timer.deliveries();
       this.task =
-          tasks.create(new WorkId(WorkId.Kind.TIMER, keys.name(), attempt), options.timeout());
+          tasks.create(
+              new WorkId(WorkId.Kind.TIMER, keys.name(), attempt), options.timeout(), attempts);
     }
 
     @Override
@@ -231,6 +232,7 @@ public final class TimerWorker {
           takeNext.run();
           yield finished;
         }
+        case POSTPONED -> postpone(claimed, ((WorkEnd.Postponed) end).delay());
         case UNCOUNTED -> undo((WorkEnd.CutOff) end);
         case RETRY -> retry(claimed, Attempts.failureOf(end));
         case GIVE_UP ->
@@ -248,6 +250,12 @@ public final class TimerWorker {
               thrown ->
                   LOG.info("a timer has thrown during the shutdown, and is repeated: {}", thrown));
       return item().undo();
+    }
+
+    private CompletableFuture<?> postpone(TimerState claimed, Duration delay) {
+      clocks.note(now());
+      long wake = now().plusNanos(TimeLimits.nanos(delay)).plusNanos(999_999).toEpochMilli();
+      return timer.settle(state -> again(claimed, state.wakingAt(wake), item().countBefore()));
     }
 
     private CompletableFuture<?> retry(TimerState claimed, Throwable cause) {
