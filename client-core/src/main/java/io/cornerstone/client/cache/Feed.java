@@ -19,6 +19,7 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.keys.CopyCheck;
 import io.cornerstone.internal.keys.KeyOrder;
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
