@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 final class Browser implements AutoCloseable {
   private static final Duration PATIENCE =
       Duration.ofSeconds(Long.getLong("cornerstone.browser.seconds", 120));
+  private static final Duration DRIVER_TIMEOUT = Duration.ofMinutes(2);
   private static final Pattern PORT = Pattern.compile("started successfully on port ([0-9]+)\\.");
   private static final List<String> FLAGS =
       List.of(
@@ -89,7 +90,10 @@ final class Browser implements AutoCloseable {
     try {
       Matcher port = PORT.matcher("");
       Eventually.holds(
-          "the start of the driver", PATIENCE, () -> port.reset(read(log)).find(), () -> read(log));
+          "the start of the driver",
+          DRIVER_TIMEOUT,
+          () -> port.reset(read(log)).find(),
+          () -> read(log));
       browser.session = "http://127.0.0.1:" + port.group(1) + "/session";
       JsonElement created = browser.post("", Map.of("capabilities", Map.of("alwaysMatch", wanted)));
       browser.session += "/" + created.getAsJsonObject().get("sessionId").getAsString();
@@ -121,7 +125,7 @@ final class Browser implements AutoCloseable {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create(session + path))
             .POST(HttpRequest.BodyPublishers.ofString(new Gson().toJson(body)))
-            .timeout(PATIENCE)
+            .timeout(DRIVER_TIMEOUT)
             .build();
     HttpResponse<String> reply =
         RunningConsole.HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
@@ -241,7 +245,7 @@ final class Browser implements AutoCloseable {
     try {
       if (!session.isEmpty()) { // Ends the browser, and deletes its profile.
         HttpRequest quit =
-            HttpRequest.newBuilder(URI.create(session)).DELETE().timeout(PATIENCE).build();
+            HttpRequest.newBuilder(URI.create(session)).DELETE().timeout(DRIVER_TIMEOUT).build();
         RunningConsole.HTTP.sendAsync(quit, HttpResponse.BodyHandlers.discarding()).join();
       }
     } finally {

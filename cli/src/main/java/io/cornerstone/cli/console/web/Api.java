@@ -28,6 +28,7 @@ final class Api {
 
   private final Map<String, Read> reads = new HashMap<>();
   private final Map<String, Write> writes = new HashMap<>();
+  private final RecentChanges recentChanges = new RecentChanges();
   private final boolean allowsWrites;
   private final Semaphore waiters;
 
@@ -81,6 +82,7 @@ final class Api {
       throw new Refusal(
           Refusal.FORBIDDEN, "The console is read-only. Start it with --allow-writes.");
     }
+    recentChanges.requireFirst(request.text("changeId"));
     if (!write.apply(viewer, request)) {
       throw new Refusal(Refusal.CONFLICT, "It has changed in the meantime, so nothing was done.");
     }

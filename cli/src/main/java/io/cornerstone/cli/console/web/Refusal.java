@@ -49,8 +49,7 @@ final class Refusal extends RuntimeException {
       return Optional.of(new Refusal(FORBIDDEN, "Your user has no permission for this."));
     }
     if (cause instanceof IndeterminateException) {
-      return Optional.of(
-          new Refusal(UNAVAILABLE, "The change may or may not have been made: " + text));
+      return Optional.of(new Refusal(UNAVAILABLE, text));
     }
     if (cause instanceof EtcdException failed) {
       return Optional.of(new Refusal(failed.isTransient() ? UNAVAILABLE : BAD_REQUEST, text));

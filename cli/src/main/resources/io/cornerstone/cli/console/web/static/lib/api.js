@@ -11,6 +11,7 @@ export const FORBIDDEN = 403;
 export const CONFLICT = 409;
 export const UNAVAILABLE = 503;
 const REFUSED_BY_PROXY = 1;
+const SERVER_ERRORS = 500;
 const TIMEOUT_MILLIS = 20_000;
 
 export class ApiError extends Error {
@@ -53,7 +54,7 @@ async function call(url, init) {
     throw new ApiError(NO_ANSWER, 'The console’s server does not answer.');
   }
   if (!response.ok) {
-    throw new ApiError(response.status, body.error);
+    throw new ApiError(response.status, body?.error ?? `A proxy before the console has answered with status ${response.status}.`);
   }
   return body;
 }
@@ -69,6 +70,25 @@ export const get = (name, parameters = {}) => call(`api/${name}?${encode(paramet
  * @param {Parameters} [parameters]
  */
 export const post = (name, parameters = {}) => call(`api/${name}`, { method: 'POST', body: encode(parameters) });
+
+/**
+ * Changes the cluster. Only a refusal proves that nothing has changed.
+ *
+ * @param {string} name
+ * @param {Parameters} parameters
+ */
+export async function change(name, parameters) {
+  // A browser sends a request again if its connection breaks, and the server recognizes that by this id.
+  const changeId = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  try {
+    await post(name, { ...parameters, changeId });
+  } catch (error) {
+    const status = statusOf(error);
+    throw status === NO_ANSWER || status >= SERVER_ERRORS
+      ? new ApiError(status, `The change may have been made. Check that before you repeat it. Cause: ${messageOf(error)}`)
+      : error;
+  }
+}
 
 /**
  * Returns the address of a page. It holds all that the page shows, so it can be shared.

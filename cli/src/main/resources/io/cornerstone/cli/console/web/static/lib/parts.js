@@ -130,7 +130,7 @@ export function pager(page, parameters, next, summary) {
 }
 
 /**
- * Shows a modal form. It stays open, with the error, if its action fails.
+ * Shows a modal form. If its action fails, it shows the error, even if it was closed meanwhile.
  *
  * @param {object} options
  * @param {string} options.title
@@ -143,6 +143,10 @@ export function ask({ title, content, verb, isDangerous = false, action }) {
   const dialog = /** @type {HTMLDialogElement} */ (h('dialog', { 'aria-label': title, onclose: () => dialog.remove() }));
   const problem = h('div');
   const confirm = h(isDangerous ? 'button.danger' : 'button.primary', { type: 'submit' }, verb);
+  const show = () => {
+    document.body.append(dialog);
+    dialog.showModal();
+  };
   const onsubmit = async (/** @type {Event} */ event) => {
     const field = submitted(event);
     confirm.toggleAttribute('disabled', true);
@@ -152,10 +156,12 @@ export function ask({ title, content, verb, isDangerous = false, action }) {
     } catch (error) {
       problem.replaceChildren(notice('bad', messageOf(error)));
       confirm.toggleAttribute('disabled', false);
+      if (!dialog.open) {
+        show();
+      }
     }
   };
   dialog.append(h('form', { onsubmit }, h('h2', {}, title), content, problem,
     h('div.row', {}, button(action ? 'Cancel' : 'Close', () => dialog.close()), action && confirm)));
-  document.body.append(dialog);
-  dialog.showModal();
+  show();
 }

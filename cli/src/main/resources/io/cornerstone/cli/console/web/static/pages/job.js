@@ -1,7 +1,7 @@
 // Scheduled jobs: the columns of their list, and one job with its history.
 
 import { h } from '../lib/dom.js';
-import { address, get, post } from '../lib/api.js';
+import { address, change, get } from '../lib/api.js';
 import { dateAndTime, duration, fineDuration } from '../lib/format.js';
 import { ask, badge, button, card, empty, head, muted, notice, table, tile } from '../lib/parts.js';
 import { firstLine, recipeLink, short, since, whoLink } from './recipe-parts.js';
@@ -103,7 +103,7 @@ export function jobPage(context) {
       content: h('p', {}, isForRun && runningSince && `This is the run that started on ${short(instance)} at ${dateAndTime(runningSince)}. `, ACTIONS[action].effect),
       verb: ACTIONS[action].verb,
       isDangerous: isForRun || action === 'delete',
-      action: () => post(`job/${action}`, isForRun ? { ...id, runToken } : id),
+      action: () => change(`job/${action}`, isForRun ? { ...id, runToken } : id),
     });
   });
 

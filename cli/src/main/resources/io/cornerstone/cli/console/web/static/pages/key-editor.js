@@ -1,7 +1,7 @@
 // Creates, changes and deletes keys. Each change applies only to the version that the user has seen.
 
 import { h } from '../lib/dom.js';
-import { CONFLICT, get, post, statusOf } from '../lib/api.js';
+import { change, CONFLICT, get, statusOf } from '../lib/api.js';
 import { ask, button } from '../lib/parts.js';
 import { diffView, fromBase64, fromHex, textOf, toBase64, toHex, valueView } from '../lib/values.js';
 
@@ -29,7 +29,7 @@ export function createKey(prefix, onCreated) {
     verb: 'Create',
     async action(read) {
       try {
-        await post('key/put', { key: read('key'), value: toBase64(new TextEncoder().encode(area.value)), modRevision: 0 });
+        await change('key/put', { key: read('key'), value: toBase64(new TextEncoder().encode(area.value)), modRevision: 0 });
       } catch (error) {
         throw statusOf(error) === CONFLICT ? new Error('This key exists already, so nothing was written.') : error;
       }
@@ -82,7 +82,7 @@ export function editKey(key, version) {
     verb: 'Save',
     async action() {
       try {
-        await post('key/put', { key, value: toBase64(typed()), modRevision: base.modRevision });
+        await change('key/put', { key, value: toBase64(typed()), modRevision: base.modRevision });
       } catch (error) {
         throw statusOf(error) === CONFLICT ? await explainConflict() : error;
       }
@@ -105,6 +105,6 @@ export function deleteKey(key, { value, version, modRevision, lease }) {
     ],
     verb: 'Delete',
     isDangerous: true,
-    action: () => post('key/delete', { key, modRevision }),
+    action: () => change('key/delete', { key, modRevision }),
   });
 }

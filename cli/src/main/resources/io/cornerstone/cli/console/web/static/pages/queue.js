@@ -1,7 +1,7 @@
 // One queue: its depth, its dead letters, and the processes that use it.
 
 import { h } from '../lib/dom.js';
-import { address, get, post } from '../lib/api.js';
+import { address, change, get } from '../lib/api.js';
 import { duration, number, rate, size } from '../lib/format.js';
 import { ask, badge, button, card, head, notice, pager, table, tile } from '../lib/parts.js';
 import { plot } from '../lib/plot.js';
@@ -127,7 +127,7 @@ const retry = (name, letter) => ask({
   title: 'Retry this item?',
   content: [h('p', {}, `It returns to ${name}, and a consumer gets it again.`), payloadView(letter)],
   verb: 'Retry',
-  action: () => post('dead-letter/retry', { name, item: letter.id }),
+  action: () => change('dead-letter/retry', { name, item: letter.id }),
 });
 
 /**
@@ -139,7 +139,7 @@ const drop = (name, letter) => ask({
   content: [h('p', {}, 'It is deleted with its payload. This cannot be undone.'), payloadView(letter)],
   verb: 'Drop',
   isDangerous: true,
-  action: () => post('dead-letter/drop', { name, item: letter.id }),
+  action: () => change('dead-letter/drop', { name, item: letter.id }),
 });
 
 /**
@@ -150,5 +150,5 @@ const retryAll = (name, dead) => ask({
   title: dead > RETRIED_MAX ? `Retry the first ${number(RETRIED_MAX)} dead letters?` : `Retry all ${number(dead)} dead letters?`,
   content: h('p', {}, `They return to ${name}, even beyond its capacity. Those that fail again become dead letters again.`),
   verb: 'Retry',
-  action: () => post('dead-letter/retry-all', { name, count: Math.min(dead, RETRIED_MAX) }),
+  action: () => change('dead-letter/retry-all', { name, count: Math.min(dead, RETRIED_MAX) }),
 });

@@ -1,7 +1,7 @@
 // One lock, semaphore, election, service or group.
 
 import { h } from '../lib/dom.js';
-import { address, get, post } from '../lib/api.js';
+import { address, change, get } from '../lib/api.js';
 import { count, number } from '../lib/format.js';
 import { ask, badge, button, card, head, muted, table } from '../lib/parts.js';
 import { FAMILIES } from './recipe-list.js';
@@ -100,6 +100,6 @@ function askToRelease(id, holder, verb) {
     ],
     verb,
     isDangerous: true,
-    action: (field) => post('recipe/release', { ...id, token: holder.token, reason: field('reason'), graceSeconds: field('grace') }),
+    action: (field) => change('recipe/release', { ...id, token: holder.token, reason: field('reason'), graceSeconds: field('grace') }),
   });
 }

@@ -1,7 +1,7 @@
 // The timers with one name, and the delayed items of a queue.
 
 import { h } from '../lib/dom.js';
-import { address, get, post } from '../lib/api.js';
+import { address, change, get } from '../lib/api.js';
 import { dateAndTime, duration, number } from '../lib/format.js';
 import { ask, badge, button, card, head, muted, notice, pager, searchField, table, tile } from '../lib/parts.js';
 import { Handlers, problemBadges, problemNotices } from './handlers.js';
@@ -167,7 +167,7 @@ const cancel = (name, timer) => ask({
   content: [h('p', {}, 'It is deleted with its payload. A run that has begun goes on. The application can set the timer again.'), contentView(timer)],
   verb: 'Cancel timer',
   isDangerous: true,
-  action: () => post('timer/cancel', { name, key: timer.key }),
+  action: () => change('timer/cancel', { name, key: timer.key }),
 });
 
 /**
@@ -178,7 +178,7 @@ const retry = (name, timer) => ask({
   title: `Retry the dead letter of ${timer.key}?`,
   content: [h('p', {}, 'A handler gets its due time again. The later times of the timer stay.'), contentView(timer)],
   verb: 'Retry',
-  action: () => post('timer/retry', { name, key: timer.key }),
+  action: () => change('timer/retry', { name, key: timer.key }),
 });
 
 /**
@@ -190,7 +190,7 @@ const dismiss = (name, timer) => ask({
   content: [h('p', {}, timer.nextRun ? 'Its due time does not run again. The later times of the timer stay.' : 'The timer has no later time, so it is deleted with its payload.'), contentView(timer)],
   verb: 'Dismiss',
   isDangerous: true,
-  action: () => post('timer/dismiss', { name, key: timer.key, time: timer.deadLetter ?? '' }),
+  action: () => change('timer/dismiss', { name, key: timer.key, time: timer.deadLetter ?? '' }),
 });
 
 /**
@@ -202,5 +202,5 @@ const cancelItem = (name, item) => ask({
   content: [h('p', {}, 'It is deleted with its payload. This cannot be undone.'), contentView(item)],
   verb: 'Cancel item',
   isDangerous: true,
-  action: () => post('delayed/cancel', { name, item: item.id }),
+  action: () => change('delayed/cancel', { name, item: item.id }),
 });
