@@ -10,7 +10,7 @@ import { brand, loginForm } from './pages/login.js';
 import { routeOf, SECTIONS } from './pages/routes.js';
 
 /** @typedef {import('./lib/api.js').Session} Session */
-/** @typedef {{page: import('./lib/live.js').Page, live: Live, section: string}} View */
+/** @typedef {{page: import('./lib/live.js').Page, live: Live, section: string, name: string, parameters: URLSearchParams, isRewound: boolean}} View */
 
 const THEMES = ['system', 'light', 'dark'];
 const QUOTA_MILLIS = 30_000;
@@ -44,7 +44,8 @@ async function start() {
   }
 }
 
-function navigate() {
+/** @param {boolean} [isRewound] whether the page replaces a later, empty page of its list */
+function navigate(isRewound = false) {
   if (!session) {
     return;
   }
@@ -58,10 +59,16 @@ function navigate() {
     allowsWrites: session.allowsWrites,
     now: () => live.now(),
   });
-  view = { page, live, section };
+  view = { page, live, section, name, parameters, isRewound };
   document.title = `${page.title} · Cornerstone`;
   live.start(page);
   draw();
+}
+
+/** @param {View} view */
+function showFirstPage({ name, parameters }) {
+  history.replaceState(history.state, '', address(name, { ...Object.fromEntries(parameters), from: '' }));
+  navigate(true);
 }
 
 function draw() {
@@ -69,6 +76,10 @@ function draw() {
     return;
   }
   const { page, live, section } = view;
+  if (live.isLoaded && view.parameters.get('from') && page.hasNoMore?.()) {
+    showFirstPage(view);
+    return;
+  }
   const { problem, failure } = live;
   const hadFocus = root.contains(document.activeElement);
   // Within a section, the old content stays until the new one is there, so nothing flickers.
@@ -80,6 +91,7 @@ function draw() {
     problem && outage(problem, isOld && live.isLoaded && `This data may be old: it was last current at ${clock(live.now())}. `),
     quotaWarning && !page.isStatus && notice('warn', quotaWarning),
     Boolean(failure) && !problem && notice('bad', messageOf(failure)),
+    view.isRewound && h('p.notice', { role: 'status' }, 'The list had no further entries, so this is its first page.'),
     live.isPartial && notice('warn', 'Your user may read more separate ranges than the console watches. Reload to see changes in the others.'),
     h(`div.content.${isOld ? 'is-old' : ''}`, { 'data-keep': keepsContent, 'aria-busy': !live.isLoaded }, !keepsContent && content))));
   shownSection = section;

@@ -11,6 +11,7 @@ import { get, LOGIN_NEEDED, messageOf, NO_ANSWER, statusOf, UNAVAILABLE } from '
  * @property {boolean} [isStatus] whether it shows the cluster’s state, which it can read during an outage
  * @property {(log: import('./api.js').Changes) => void} [onChanges]
  * @property {() => Promise<void>} load
+ * @property {() => boolean} [hasNoMore] whether the last read of its list has found neither an entry nor a next page
  * @property {() => import('./dom.js').Child} render
  */
 

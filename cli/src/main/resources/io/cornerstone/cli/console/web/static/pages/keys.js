@@ -56,6 +56,7 @@ export function keysPage(context) {
         throw error;
       }
     },
+    hasNoMore: () => page.entries.length === 0 && !page.next,
     render: () => [
       head('Keys', 'The store as a tree, split at each slash.',
         searchField(prefix ? `Search under ${prefix}` : 'Search key names', search, (text) => address('keys', { prefix, search: text })),

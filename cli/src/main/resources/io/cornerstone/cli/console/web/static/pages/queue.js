@@ -61,6 +61,7 @@ export function queuePage(context) {
       depths = [...depths.slice(-DEPTHS_MAX), { time: context.now(), value: queue.waiting ?? 0 }];
       handlers.update(queue, context.now());
     },
+    hasNoMore: () => letters.items.length === 0 && !letters.next,
     render: () => [
       head(name, [h('a', { href: address('queues') }, 'Queues'), ' › ', badge(queue.name ? 'Queue' : 'Not in use')], keysLink(name)),
       queue.lacksConsumer && notice('warn', h('strong', {}, 'This queue has items and no consumer. '),

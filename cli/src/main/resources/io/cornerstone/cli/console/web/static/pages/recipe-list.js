@@ -199,7 +199,8 @@ export function listPage(context, section) {
     }
     const none = page.next
       ? 'None in the part of the store that this page has searched. Go to the next page, or enter the start of a name.'
-      : place.problems ? `No ${section === 'jobs' ? 'job' : 'recipe'} with a problem was found.` : `No ${title.toLowerCase()} ${prefix ? `start with “${prefix}”` : 'are in use that you can read'}.`;
+      : place.from ? 'None in the rest of the store.'
+        : place.problems ? `No ${section === 'jobs' ? 'job' : 'recipe'} with a problem was found.` : `No ${title.toLowerCase()} ${prefix ? `start with “${prefix}”` : 'are in use that you can read'}.`;
     return cards.length > 0 ? cards : h('div.card', {}, empty(none));
   }
 
@@ -220,6 +221,7 @@ export function listPage(context, section) {
         laterProblems = (await get('recipes', { ...place, kinds, problems: 1, from: page.next })).items;
       }
     },
+    hasNoMore: () => page.items.length === 0 && !page.next && page.skipped.length === 0 && !page.tooLong?.length,
     render: () => [
       head(title, about,
         (section === 'jobs' || section === 'recipes') && h('span.tabs', {}, h('a', { href: address(section, { prefix }), 'aria-current': !place.problems }, 'All'),

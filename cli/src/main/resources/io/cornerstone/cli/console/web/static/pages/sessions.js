@@ -39,6 +39,7 @@ export function sessionsPage(context) {
     async load() {
       page = await get('sessions', place);
     },
+    hasNoMore: () => page.items.length === 0 && !page.next,
     render: () => [
       head('Sessions', 'A session is the lease of a process. When it expires, the process loses all that it holds.'),
       h('section.card', {}, table(page.items, ({ session }) => session, [
@@ -52,7 +53,8 @@ export function sessionsPage(context) {
           hint: 'Until the session expires, unless its process renews it',
           cell: ({ remainingSeconds, ttlSeconds }) => [duration(remainingSeconds * 1000), muted(` of ${duration(ttlSeconds * 1000)}`)],
         },
-      ], 'No session takes part in a recipe that you can read.'), pager('sessions', place, page.next, `${page.items.length} on this page`)),
+      ], page.next ? 'None among the leases that this page has searched. Go to the next page.' : 'No session takes part in a recipe that you can read.'),
+      pager('sessions', place, page.next, `${page.items.length} on this page`)),
     ],
   };
 }

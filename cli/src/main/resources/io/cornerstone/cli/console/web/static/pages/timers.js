@@ -104,6 +104,7 @@ export function timerPage(context) {
       [{ recipe = {} }, page] = await Promise.all([get('recipe', { name, shape: 'timers' }), get('timers', place)]);
       handlers.update(recipe, context.now());
     },
+    hasNoMore: () => page.items.length === 0 && !page.next,
     render: () => [
       head(name, [h('a', { href: address('timers') }, 'Timers'), ' › ', badge(recipe.name ? 'Timers' : 'Not in use')], keysLink(name)),
       recipe.timers?.lacksHandler && notice('warn', h('strong', {}, 'No instance handles these timers. '),
@@ -150,6 +151,7 @@ export function delayedPage(context) {
     async load() {
       page = await get('delayed', place);
     },
+    hasNoMore: () => page.items.length === 0 && !page.next,
     render: () => [
       head(name, [h('a', { href: address('queues') }, 'Queues'), ' › ', h('a', { href: address('queue', { name }) }, name), ' › Delayed items'],
         searchField('Deduplication key', place.key, (key) => address('delayed', { name, key }))),
