@@ -4,7 +4,7 @@ import { h } from '../lib/dom.js';
 import { address, change, get } from '../lib/api.js';
 import { dateAndTime, duration, fineDuration } from '../lib/format.js';
 import { ask, badge, button, card, empty, head, muted, notice, table, tile } from '../lib/parts.js';
-import { firstLine, recipeLink, short, since, whoLink } from './recipe-parts.js';
+import { firstLine, historyKeysLink, keysLink, recipeLink, short, since, whoLink } from './recipe-parts.js';
 
 /** @typedef {import('./recipe-parts.js').Recipe} Recipe */
 /** @typedef {{scheduledAt: string, scheduledAtText: string, outcome: string, outcomeText: string, stillRunning: boolean, attempt: number, manual: boolean, instance: string, startedAt: string, endedAt: string, detail?: string}} Run */
@@ -123,7 +123,8 @@ export function jobPage(context) {
         head(id.name, [h('a', { href: address('jobs') }, 'Jobs'), ' › ', job ? h('code', {}, job.scheduleText) : badge('Not in use')],
           job && context.allowsWrites && [
             job.state === 'stuck' ? control('give-up') : job.runningOn && job.state !== 'stopping' && control('stop'),
-            control('run'), control(job.paused ? 'resume' : 'pause'), job.instanceCount === 0 && control('delete')]),
+            control('run'), control(job.paused ? 'resume' : 'pause'), job.instanceCount === 0 && control('delete')],
+          keysLink({ ...id, shape: 'job' })),
         recipe && job ? details(recipe, job, context.now()) : h('div.card', {}, empty('There is no such job.')),
       ];
     },
@@ -135,8 +136,8 @@ export function jobPage(context) {
  * @param {Job} job
  * @param {number} now
  */
-function details({ participants }, job, now) {
-  const instances = participants.filter(({ role }) => role === 'member');
+function details(recipe, job, now) {
+  const instances = recipe.participants.filter(({ role }) => role === 'member');
   const { attempt, failure, explanation } = job;
   return [
     h('div.tiles', {},
@@ -149,7 +150,7 @@ function details({ participants }, job, now) {
     explanation && job.state !== 'failed' && notice(job.needsAttention ? 'bad' : 'warn', explanation),
     failure?.outcomeText === 'given up' && job.state !== 'given up' && notice('warn', `The work that was given up may still run on ${short(failure.instance)}.`),
     failure && card(failure.stillRunning ? 'Error of this run' : 'Error of the last run', h('span', {}, since(failure.endedAt, now, ' ago'), ` on ${short(failure.instance)}`), h('pre.value', {}, failure.detail)),
-    card('History', `The last 20, newest first; times in ${job.zone}`, history(job, now)),
+    card('History', `The last 20, newest first; times in ${job.zone}`, history(job, now), Boolean(job.history?.length) && h('footer', {}, historyKeysLink(recipe))),
   ];
 }
 

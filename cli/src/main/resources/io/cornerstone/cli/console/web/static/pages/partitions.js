@@ -4,7 +4,7 @@ import { h } from '../lib/dom.js';
 import { address, get } from '../lib/api.js';
 import { count, dateAndTime, number } from '../lib/format.js';
 import { ask, badge, button, card, empty, head, muted, notice, table, tile } from '../lib/parts.js';
-import { asKey, firstLine, recipeLink, short, since, who, whoLink } from './recipe-parts.js';
+import { asKey, firstLine, keysLink, recipeLink, short, since, who, whoLink } from './recipe-parts.js';
 
 /** @typedef {import('./recipe-parts.js').Recipe} Recipe */
 /** @typedef {{partition: number, failures: number, since: string, time: string, error: string}} LastError */
@@ -61,7 +61,8 @@ export function sharesPage(context) {
       ({ recipe } = await get('recipe', { name, shape: 'partitions' }));
     },
     render: () => [
-      head(name, [h('a', { href: address('partitions') }, 'Partitions'), ' › ', recipe?.partitions ? state(recipe.partitions) : badge('Not in use')]),
+      head(name, [h('a', { href: address('partitions') }, 'Partitions'), ' › ', recipe?.partitions ? state(recipe.partitions) : badge('Not in use')],
+        keysLink({ name, shape: 'partitions' })),
       recipe?.partitions ? details(recipe.partitions, context.now()) : h('div.card', {}, empty('No instance has these partitions.')),
     ],
   };

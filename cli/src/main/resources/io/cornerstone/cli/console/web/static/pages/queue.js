@@ -63,7 +63,7 @@ export function queuePage(context) {
     },
     hasNoMore: () => letters.items.length === 0 && !letters.next,
     render: () => [
-      head(name, [h('a', { href: address('queues') }, 'Queues'), ' › ', badge(queue.name ? 'Queue' : 'Not in use')], keysLink(name)),
+      head(name, [h('a', { href: address('queues') }, 'Queues'), ' › ', badge(queue.name ? 'Queue' : 'Not in use')], keysLink({ name, shape: 'queue' })),
       queue.lacksConsumer && notice('warn', h('strong', {}, 'This queue has items and no consumer. '),
         'Start a process that takes from it, and check that it uses the same name and key prefix.'),
       problemNotices(queue, context.now()),

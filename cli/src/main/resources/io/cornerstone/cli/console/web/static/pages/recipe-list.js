@@ -7,7 +7,7 @@ import { badge, card, empty, head, muted, pager, searchField, table } from '../l
 import { problemBadges } from './handlers.js';
 import { jobColumns } from './job.js';
 import { PARTITION_COLUMNS } from './partitions.js';
-import { asKey, kindBadge, recipeLink, short, since, valueOf, whoLink } from './recipe-parts.js';
+import { asKey, keysLink, kindBadge, recipeLink, short, since, valueOf, whoLink } from './recipe-parts.js';
 import { timerColumns } from './timers.js';
 
 /** @typedef {import('./recipe-parts.js').Recipe} Recipe */
@@ -37,6 +37,8 @@ const keyOf = ({ name, shape }) => `${shape} ${name}`;
 const NAME = { title: 'Name', cell: recipeLink };
 /** @type {Column} */
 const PLAIN_NAME = { title: 'Name', cell: ({ name }) => h('span.name', {}, name) };
+/** @type {Column} For the recipes that have no page of their own. */
+const KEYS = { title: '', isRight: true, cell: keysLink };
 /** @type {Column} */
 const KIND = { title: 'Kind', cell: (recipe) => [kindBadge(recipe), recipe.permits ? h('small', {}, count(recipe.permits, 'permit')) : ''] };
 
@@ -127,6 +129,7 @@ export const FAMILIES = {
           : `${number(limiter.available)} of ${number(limiter.burst)}`),
       },
       { title: 'Last used', isRight: true, cell: ({ limiter }) => since(limiter?.usedAt, now, ' ago') },
+      KEYS,
     ]),
   },
   once: {
@@ -138,6 +141,7 @@ export const FAMILIES = {
       { title: 'State', cell: ({ completedAt }) => (completedAt ? [badge('Completed', 'good'), ' ', since(completedAt, now, ' ago')] : badge('Running', 'accent')) },
       { title: 'Instance', cell: (recipe) => (recipe.completedAt ? short(recipe.completedBy ?? '') : names(recipe, 'holder', recipe.holderCount)) },
       { title: 'Waiting', cell: (recipe) => names(recipe, 'waiter', recipe.waiterCount) },
+      KEYS,
     ]),
   },
   services: {

@@ -145,5 +145,33 @@ export function stateBadge({ role, mode, permits }, kind) {
   return role === 'holder' ? badge(`Holds${what}`, 'good') : badge(`Waits${what}`, 'warn');
 }
 
-/** @param {string} name */
-export const keysLink = (name) => h('a.button', { href: address('keys', { prefix: `${asKey(name)}/` }) }, 'Show its keys');
+/**
+ * Returns the parameters of the page of keys that shows those of a recipe.
+ *
+ * @param {{name: string, shape: string, keyPrefix?: string}} recipe
+ * @param {'live' | 'history'} jobPart a job has its history in a folder of its own
+ * @returns {import('../lib/api.js').Parameters}
+ */
+function placeOfKeys({ name, shape, keyPrefix = '' }, jobPart) {
+  const start = asKey(name);
+  switch (shape) {
+    case 'timers':
+    case 'partitions':
+      return { prefix: `${start}!${shape}/` };
+    case 'job':
+      return { prefix: asKey(`${keyPrefix}cornerstone/jobs/${jobPart}/${name.slice(keyPrefix.length)}!`) };
+    case 'timed':
+      return { prefix: start, key: start };
+    case 'limiter':
+    case 'once':
+      return { prefix: `${start}!${shape}`, key: `${start}!${shape}` };
+    default:
+      return { prefix: `${start}/` };
+  }
+}
+
+/** @param {{name: string, shape: string, keyPrefix?: string}} recipe */
+export const keysLink = (recipe) => h('a.button', { href: address('keys', placeOfKeys(recipe, 'live')) }, 'Show its keys');
+
+/** @param {{name: string, shape: string, keyPrefix?: string}} job */
+export const historyKeysLink = (job) => h('a', { href: address('keys', placeOfKeys(job, 'history')) }, 'Show the keys of its history');

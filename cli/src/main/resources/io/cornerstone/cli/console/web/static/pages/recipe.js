@@ -75,7 +75,7 @@ export function recipePage(context, section) {
     },
     render: () => [
       head(id.name, [h('a', { href: address(section) }, FAMILIES[section].title), ' › ', recipe ? kindBadge(recipe) : badge('Not in use'),
-        recipe?.permits ? ` with ${count(recipe.permits, 'permit')}` : ''], keysLink(id.name)),
+        recipe?.permits ? ` with ${count(recipe.permits, 'permit')}` : ''], keysLink(id)),
       recipe?.possibleKinds && recipe.holderCount === 0 && h('p.muted', {},
         'These processes do not describe themselves, and their keys fit several recipes. If this is a lock or an election, the first one holds it and the others wait.'),
       card(words.list, '', participants(), recipe && (!recipe.complete || recipe.participantCount > recipe.participants.length)

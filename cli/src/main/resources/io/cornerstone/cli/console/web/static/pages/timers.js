@@ -106,7 +106,7 @@ export function timerPage(context) {
     },
     hasNoMore: () => page.items.length === 0 && !page.next,
     render: () => [
-      head(name, [h('a', { href: address('timers') }, 'Timers'), ' › ', badge(recipe.name ? 'Timers' : 'Not in use')], keysLink(name)),
+      head(name, [h('a', { href: address('timers') }, 'Timers'), ' › ', badge(recipe.name ? 'Timers' : 'Not in use')], keysLink({ name, shape: 'timers' })),
       recipe.timers?.lacksHandler && notice('warn', h('strong', {}, 'No instance handles these timers. '),
         'Start one that calls onDue, and check that it uses the same name and key prefix.'),
       problemNotices(recipe, context.now()),
