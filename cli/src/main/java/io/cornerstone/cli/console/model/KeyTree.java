@@ -156,9 +156,13 @@ public final class KeyTree {
         .sum();
   }
 
-  /** Finds the keys that contain a text after the prefix, ignoring case, from a key on. */
+  /**
+   * Finds the keys that contain a text, ignoring case, from a key on. All keys contain the prefix,
+   * so only a text with a slash, which may be a whole path, is also compared with that.
+   */
   public Page search(String text, Bytes from) {
     String wanted = text.toLowerCase(Locale.ROOT);
+    int start = text.contains("/") ? 0 : prefix.size();
     long searched = 0;
     Bytes next = from;
     for (Span rest = rest(next); rest != null; rest = rest(next)) {
@@ -171,7 +175,7 @@ public final class KeyTree {
           return page(kv.key(), searched);
         }
         searched++;
-        String name = KeyText.format(kv.key().substring(prefix.size()));
+        String name = KeyText.format(kv.key().substring(start));
         if (name.toLowerCase(Locale.ROOT).contains(wanted)) {
           entries.add(entry(kv));
         }

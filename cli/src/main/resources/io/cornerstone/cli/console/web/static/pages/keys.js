@@ -35,13 +35,15 @@ export function keysPage(context) {
     'aria-current': entry.keys === 0 && entry.key === key,
   }, icon(entry.keys > 0 ? 'folder' : 'file'), entry.key.slice(prefix.length) || entry.key);
 
+  const noMatch = () => [`No match among ${count(page.searched, 'key')}. `, prefix && h('a', { href: address('keys', { search }) }, 'Search all keys')];
+
   const list = () => h('section.card', { 'aria-label': 'Keys' },
     h('header', {}, breadcrumbs(prefix), search && muted(`containing “${search}”`)),
     page.purpose && h('p.pad.muted', {}, `Cornerstone keeps the ${page.purpose}  here.`),
     table(page.entries, (entry) => entry.key, [
       { title: 'Name', cell: (entry) => [link(entry), ' ', entry.hasLease && badge('lease'), entry.purpose && h('small', {}, entry.purpose)] },
       { title: '', isRight: true, cell: (entry) => muted(entry.keys > 0 ? count(entry.keys, 'key') : `revision ${number(entry.modRevision)}`) },
-    ], search ? `No match among ${count(page.searched, 'key')}.` : 'No keys here that you can read.'),
+    ], search ? noMatch() : 'No keys here that you can read.'),
     pager('keys', place, page.next, search ? `${count(page.searched, 'key')} searched on this page` : `${page.entries.length} on this page`));
 
   return {

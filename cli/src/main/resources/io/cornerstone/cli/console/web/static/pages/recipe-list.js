@@ -7,8 +7,8 @@ import { badge, card, empty, head, muted, pager, searchField, table } from '../l
 import { problemBadges } from './handlers.js';
 import { jobColumns } from './job.js';
 import { PARTITION_COLUMNS } from './partitions.js';
-import { asKey, keysLink, kindBadge, recipeLink, short, since, valueOf, whoLink } from './recipe-parts.js';
-import { timerColumns } from './timers.js';
+import { asKey, keySearchLink, keysLink, kindBadge, recipeLink, short, since, valueOf, whoLink } from './recipe-parts.js';
+import { timerColumns, timerSearchLinks } from './timers.js';
 
 /** @typedef {import('./recipe-parts.js').Recipe} Recipe */
 /** @typedef {import('../lib/parts.js').Column<Recipe>} Column */
@@ -178,6 +178,24 @@ function familyCards(families, recipes, laterProblems, now) {
 }
 
 /**
+ * @param {string} title
+ * @param {{prefix: string, problems: string, from: string}} place
+ * @param {string | undefined} next
+ */
+function whyEmpty(title, { prefix, problems, from }, next) {
+  if (next) {
+    return 'None in the part of the store that this page has searched. Go to the next page, or enter the start of a name.';
+  }
+  if (from) {
+    return 'None in the rest of the store.';
+  }
+  if (problems) {
+    return `No ${title === FAMILIES.jobs.title ? 'job' : 'recipe'} with a problem was found.`;
+  }
+  return `No ${title.toLowerCase()} ${prefix ? `have a name that starts with “${prefix}”` : 'are in use that you can read'}.`;
+}
+
+/**
  * @param {import('../lib/live.js').Context} context
  * @param {Family | 'recipes'} section
  * @returns {import('../lib/live.js').Page}
@@ -192,6 +210,8 @@ export function listPage(context, section) {
   /** @type {Recipe[]} The problems of later pages, which the overview shows on its first. */
   let laterProblems = [];
   let searchedAt = -Infinity;
+  /** @type {string[] | undefined} The names of timers, once a search among them has found nothing. */
+  let timerNames;
   const kinds = families.flatMap((family) => family.kinds).join();
 
   function tables() {
@@ -201,11 +221,8 @@ export function listPage(context, section) {
       cards.push(card(`May be ${title.toLowerCase()} too`, 'Their processes do not describe themselves',
         table(unsure, ({ name }) => name, [NAME, KIND, { title: 'Processes, oldest first', cell: (recipe) => names(recipe, undefined, recipe.participantCount) }], '')));
     }
-    const none = page.next
-      ? 'None in the part of the store that this page has searched. Go to the next page, or enter the start of a name.'
-      : place.from ? 'None in the rest of the store.'
-        : place.problems ? `No ${section === 'jobs' ? 'job' : 'recipe'} with a problem was found.` : `No ${title.toLowerCase()} ${prefix ? `start with “${prefix}”` : 'are in use that you can read'}.`;
-    return cards.length > 0 ? cards : h('div.card', {}, empty(none));
+    const none = whyEmpty(title, place, page.next);
+    return cards.length > 0 ? cards : h('div.card', {}, empty([none, prefix && [' ', keySearchLink(prefix)]]), timerSearchLinks(timerNames ?? [], prefix));
   }
 
   return {
@@ -218,6 +235,9 @@ export function listPage(context, section) {
     },
     async load() {
       page = await get('recipes', { ...place, kinds });
+      if (section === 'timers' && prefix && page.items.length === 0) {
+        timerNames ??= /** @type {Recipe[]} */ ((await get('recipes', { kinds })).items).map(({ name }) => name);
+      }
       if (section !== 'recipes' || place.from || place.problems || !page.next) {
         laterProblems = [];
       } else if (context.now() - searchedAt >= PROBLEM_SEARCH_MILLIS) {

@@ -146,6 +146,14 @@ export function stateBadge({ role, mode, permits }, kind) {
 }
 
 /**
+ * For a search by the start of a name that has found nothing.
+ *
+ * @param {string} text
+ * @param {string} [prefix] the folder to search in
+ */
+export const keySearchLink = (text, prefix) => h('a', { href: address('keys', { prefix, search: asKey(text) }) }, 'Search for keys that contain it');
+
+/**
  * Returns the parameters of the page of keys that shows those of a recipe.
  *
  * @param {{name: string, shape: string, keyPrefix?: string}} recipe

@@ -5,7 +5,7 @@ import { address, change, get } from '../lib/api.js';
 import { dateAndTime, duration, number } from '../lib/format.js';
 import { ask, badge, button, card, head, muted, notice, pager, searchField, table, tile } from '../lib/parts.js';
 import { Handlers, problemBadges, problemNotices } from './handlers.js';
-import { asKey, firstLine, keysLink, nameOf, recipeLink, short, since } from './recipe-parts.js';
+import { asKey, firstLine, keySearchLink, keysLink, nameOf, recipeLink, short, since } from './recipe-parts.js';
 
 /** @typedef {{count: number, due: number, dead: number, lacksHandler: boolean, nextAt?: string}} Timers */
 /** @typedef {{payload?: string, payloadHex?: string, lastFailure?: import('./queue.js').Failure}} Content */
@@ -45,6 +45,20 @@ export const timerColumns = (now) => [
   { title: 'Dead letters', cell: ({ timers }) => (timers?.dead ? badge(number(timers.dead), 'bad') : '0') },
   { title: 'Next', isRight: true, cell: ({ timers }) => due(timers?.nextAt, now) },
 ];
+
+/** @param {{name: string, key: string, failed: string}} search */
+const noMatch = ({ name, key, failed }) => [`No timer was found whose key starts with “${key}”. `, failed
+  ? h('a', { href: address('timer', { name, key }) }, 'Search the timers without dead letters too')
+  : keySearchLink(key, `${asKey(name)}!timers/key/`)];
+
+/**
+ * The list of timers searches their names, and each name has a search for the keys of its timers.
+ *
+ * @param {string[]} names
+ * @param {string} key
+ */
+export const timerSearchLinks = (names, key) => names.length > 0 && h('p.pad', {}, 'Look for a timer with this key in: ',
+  names.map((name, index) => [index > 0 && ', ', h('a.name', { href: address('timer', { name, key }) }, name)]));
 
 /**
  * @param {Partial<import('./recipe-parts.js').Recipe>} recipe
@@ -94,7 +108,7 @@ export function timerPage(context) {
           button('Cancel timer', () => cancel(name, timer))],
       ],
     },
-  ], 'No timer was found.');
+  ], place.key ? noMatch(place) : 'No timer was found.');
 
   return {
     title: name,
