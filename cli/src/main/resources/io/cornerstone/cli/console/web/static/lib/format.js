@@ -29,7 +29,7 @@ export function duration(millis) {
   if (hours === 0) {
     return `${minutes} min ${seconds % 60} s`;
   }
-  return hours < 48 ? `${hours} h ${minutes % 60} min` : `${Math.floor(hours / 24)} days`;
+  return hours < 48 ? `${hours} h ${minutes % 60} min` : `${Math.floor(hours / 24)} days ${hours % 24} h`;
 }
 
 /**
@@ -40,7 +40,7 @@ export function duration(millis) {
 export const fineDuration = (millis) => (millis < 1000 ? `${number(Math.max(0, millis))} ms` : millis < 10_000 ? `${number(millis / 1000)} s` : duration(millis));
 
 /** @param {string} time */
-export const dateAndTime = (time) => new Date(time).toLocaleString('en-GB', { day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit', second: '2-digit', timeZoneName: 'short' });
+export const dateAndTime = (time) => new Date(time).toLocaleString('en-GB', { day: 'numeric', month: 'short', year: 'numeric', hour: '2-digit', minute: '2-digit', second: '2-digit', timeZoneName: 'short' });
 
 /** @param {number} time */
 export const clock = (time) => new Date(time).toLocaleTimeString('en-GB');

@@ -2,7 +2,7 @@
 
 import { h } from '../lib/dom.js';
 import { address, change, get } from '../lib/api.js';
-import { duration, number, rate, size } from '../lib/format.js';
+import { dateAndTime, duration, number, rate, size } from '../lib/format.js';
 import { ask, badge, button, card, head, notice, pager, table, tile } from '../lib/parts.js';
 import { plot } from '../lib/plot.js';
 import { Handlers, problemNotices } from './handlers.js';
@@ -92,7 +92,7 @@ const failedAt = ({ time, worker }, now) => [since(time, now, ' ago'), worker &&
  * @param {{dueAt: string, lastFailure: Failure}} retry
  * @param {number} now
  */
-const nextRetry = ({ dueAt, lastFailure }, now) => card('Next retry', Date.parse(dueAt) > now ? `in ${duration(Date.parse(dueAt) - now)}` : 'due now',
+const nextRetry = ({ dueAt, lastFailure }, now) => card('Next retry', Date.parse(dueAt) > now ? `in ${duration(Date.parse(dueAt) - now)}, on ${dateAndTime(dueAt)}` : 'due now',
   h('p.pad.muted', {}, `Delivery ${lastFailure.delivery} of a delayed item failed `, failedAt(lastFailure, now), ':'),
   h('pre.value', {}, lastFailure.error));
 

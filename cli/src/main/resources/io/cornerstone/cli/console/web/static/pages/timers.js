@@ -18,7 +18,9 @@ import { asKey, firstLine, keySearchLink, keysLink, nameOf, recipeLink, short, s
  */
 function due(time, now) {
   const left = time ? Date.parse(time) - now : 0;
-  return time ? h('span', { title: dateAndTime(time) }, left > 0 ? `in ${duration(left)}` : `due for ${duration(-left)}`) : muted('none');
+  return time
+    ? h('time.due', { datetime: time }, left > 0 ? `in ${duration(left)}` : `due for ${duration(-left)}`, ' ', h('small', {}, dateAndTime(time)))
+    : muted('none');
 }
 
 /** @param {Content} content */
@@ -96,7 +98,7 @@ export function timerPage(context) {
 
   const timers = () => table(page.items, ({ key }) => key, [
     { title: 'Key', cell: ({ key, schedule }) => [h('span.name', {}, key), h('small', {}, schedule)] },
-    { title: 'Next run', cell: ({ key, nextRun, retryAt }) => [due(nextRun, context.now()), runningOn(key), retryAt && h('small', {}, 'retry ', due(retryAt, context.now()))] },
+    { title: 'Next run', cell: ({ key, nextRun, retryAt }) => [due(nextRun, context.now()), runningOn(key), retryAt && h('div', {}, 'retry ', due(retryAt, context.now()))] },
     PAYLOAD,
     { title: 'Failure', cell: ({ deadLetter, lastFailure }) => [deadLetter && [badge('Dead letter', 'bad'), ` of ${dateAndTime(deadLetter)}`], lastFailure && h('small', {}, firstLine(lastFailure.error))] },
     {
