@@ -47,7 +47,7 @@ final class Browser implements AutoCloseable {
   private static final String CLICK =
       """
       ((found) => {
-        if (!found?.checkVisibility() || found.disabled) {
+        if (!found?.checkVisibility({visibilityProperty: true}) || found.disabled) {
           return false;
         }
         found.focus();

@@ -6,6 +6,7 @@ import { clock } from './lib/format.js';
 import { installShortcuts, showShortcuts } from './lib/keyboard.js';
 import { Live } from './lib/live.js';
 import { empty, icon, notice } from './lib/parts.js';
+import { Scroll } from './lib/scroll.js';
 import { brand, loginForm } from './pages/login.js';
 import { routeOf, SECTIONS } from './pages/routes.js';
 
@@ -15,6 +16,7 @@ import { routeOf, SECTIONS } from './pages/routes.js';
 const THEMES = ['system', 'light', 'dark'];
 const QUOTA_MILLIS = 30_000;
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
+const scrolling = new Scroll();
 /** @type {Session | undefined} */
 let session;
 /** @type {View | undefined} */
@@ -61,6 +63,7 @@ function navigate(isRewound = false) {
   });
   view = { page, live, section, name, parameters, isRewound };
   document.title = `${page.title} · Cornerstone`;
+  scrolling.onNavigation(page.list);
   live.start(page);
   draw();
 }
@@ -95,6 +98,9 @@ function draw() {
     live.isPartial && notice('warn', 'Your user may read more separate ranges than the console watches. Reload to see changes in the others.'),
     h(`div.content.${isOld ? 'is-old' : ''}`, { 'data-keep': keepsContent, 'aria-busy': !live.isLoaded }, !keepsContent && content))));
   shownSection = section;
+  if (live.isLoaded || failure) {
+    scrolling.onContent();
+  }
   if (hadFocus && document.activeElement === document.body) {
     root.querySelector('main')?.focus({ preventScroll: true });
   }
@@ -146,8 +152,9 @@ function nextTheme() {
 document.documentElement.dataset.theme = theme();
 installShortcuts(SECTIONS);
 addEventListener('hashchange', () => {
+  document.querySelectorAll('dialog').forEach((dialog) => dialog.close());
   if (document.activeElement?.matches('input[type=search]')) {
-    root.querySelector('main')?.focus(); // After a search, the shortcuts lead to its results.
+    root.querySelector('main')?.focus({ preventScroll: true }); // After a search, the shortcuts lead to its results.
   }
   navigate();
 });

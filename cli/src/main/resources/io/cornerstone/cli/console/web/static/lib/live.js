@@ -6,6 +6,7 @@ import { get, LOGIN_NEEDED, messageOf, NO_ANSWER, statusOf, UNAVAILABLE } from '
  * @typedef {object} Page
  * @property {string} title
  * @property {string} [prefix] changes of keys under it make the page read again
+ * @property {string} [list] names the list that it shows; a step to a page with the same list does not scroll to the top
  * @property {boolean} [isRecipes] whether only the keys of recipes count
  * @property {number | undefined} [intervalMillis] how often it reads without a change
  * @property {boolean} [isStatus] whether it shows the cluster’s state, which it can read during an outage

@@ -63,7 +63,7 @@ export class KeyPanel {
   render() {
     const cards = this.#cards;
     this.#cards = undefined;
-    return h('div.content', { 'data-keep': !cards }, cards);
+    return h('div.content.chosen', { 'data-key': this.#place.key, 'data-keep': !cards, 'data-reveal': true }, cards);
   }
 
   /**

@@ -48,6 +48,7 @@ export function keysPage(context) {
 
   return {
     title: key || prefix || 'Keys',
+    list: address('keys', place),
     prefix,
     onChanges: (log) => panel?.onChanges(log),
     async load() {

@@ -114,6 +114,7 @@ export function timerPage(context) {
 
   return {
     title: name,
+    list: address('timer', { name, from: place.from }), // Its tabs and its search are far down on a phone.
     prefix: asKey(name),
     intervalMillis: 2000, // Timers become due without a change of keys.
     async load() {
