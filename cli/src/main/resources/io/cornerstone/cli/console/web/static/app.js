@@ -60,6 +60,7 @@ function navigate(isRewound = false) {
     parameter: (key) => parameters.get(key) ?? '',
     allowsWrites: session.allowsWrites,
     now: () => live.now(),
+    hasProblem: () => Boolean(live.problem),
   });
   view = { page, live, section, name, parameters, isRewound };
   document.title = `${page.title} · Cornerstone`;
@@ -86,8 +87,8 @@ function draw() {
   const { problem, failure } = live;
   const hadFocus = root.contains(document.activeElement);
   // Within a section, the old content stays until the new one is there, so nothing flickers.
-  const keepsContent = !live.isLoaded && !failure && shownSection === section;
-  const isOld = Boolean(problem) && !(page.isStatus && !problem?.isServer && !failure);
+  const keepsContent = !live.isLoaded && !failure && !problem && shownSection === section;
+  const isOld = Boolean(problem) && !(page.isStatus && live.isReadInOutage && !problem?.isServer && !failure);
   const showsPage = live.isLoaded && (!failure || problem);
   const content = showsPage ? page.render() : !failure && !problem && empty('Loading…');
   patch(root, h('div.frame', {}, side(session, view), h('main', { tabindex: -1 },

@@ -21,6 +21,7 @@ import { get, LOGIN_NEEDED, messageOf, NO_ANSWER, statusOf, UNAVAILABLE } from '
  * @property {(name: string) => string} parameter from its address; empty if it is missing
  * @property {boolean} allowsWrites
  * @property {() => number} now by the server's clock; stands still while the data is old
+ * @property {() => boolean} hasProblem whether the banner of an outage is shown
  */
 
 const PAUSE_MILLIS = 250;
@@ -35,6 +36,8 @@ export class Live {
   /** @type {unknown} why the last read has failed */
   failure;
   isLoaded = false;
+  /** Whether the last successful read began after changes had stopped arriving. */
+  isReadInOutage = false;
   isPartial = false;
   #isStopped = false;
   #isDirty = true;
@@ -114,9 +117,11 @@ export class Live {
     while (!this.#isStopped) {
       const start = performance.now();
       this.#isDirty = false;
+      const isInOutage = Boolean(this.outage);
       try {
         await page.load();
         this.isLoaded = true;
+        this.isReadInOutage = isInOutage;
         this.failure = undefined;
       } catch (error) {
         this.failure = error;

@@ -55,7 +55,7 @@ export function clusterPage(context) {
         cluster.members.find(({ id }) => id === member)?.name ?? `Member ${member}`, ' ',
         ALARMS[kind.replace('_', '')] ?? 'has raised it.')),
       cluster.quotaWarning && notice('warn', cluster.quotaWarning),
-      summary(cluster),
+      summary(cluster, context.hasProblem()),
       card('Members', '', members(cluster.members)),
       h('div.tiles', {},
         plot('Writes in the cluster', ' / s', rate(cluster.samples, 'revision'), context.now()),
@@ -76,8 +76,13 @@ const rate = (samples, counter) => samples.flatMap((sample, index) => {
     : [];
 });
 
-/** @param {Cluster} cluster */
-function summary({ health, majority, members, alarms }) {
+/**
+ * @param {Cluster} cluster
+ * @param {boolean} hasProblem whether the page reports an outage, which it can learn before the members' state
+ */
+function summary({ health: reported, majority, members, alarms }, hasProblem) {
+  const isOutdated = hasProblem && HEALTH[reported].tone === 'good';
+  const health = isOutdated ? 'UNKNOWN' : reported;
   const leader = members.find(({ role }) => role === 'LEADER');
   const statuses = members.flatMap(({ status }) => status ?? []);
   if (members.some(({ role }) => role === 'HIDDEN')) {
@@ -87,6 +92,7 @@ function summary({ health, majority, members, alarms }) {
   const hasUnasked = members.some(({ lacksEncryptedUrl }) => lacksEncryptedUrl);
   return [h('div.tiles', {},
     tile('Health', h(`span.dot.${tone}`, {}, label), `${statuses.length} of ${count(members.length, 'member')} reachable`,
+      isOutdated && ' when last asked',
       health === 'NO_MAJORITY' && `; it needs ${majority}`),
     tile('Leader', leader?.name ?? 'none', leader && `in term ${number(leader.status?.raft.term ?? Math.max(...statuses.map(({ raft }) => raft.term)))}`),
     tile('Revision', number(Math.max(0, ...statuses.map(({ header }) => header.revision))), 'grows with each write'),
