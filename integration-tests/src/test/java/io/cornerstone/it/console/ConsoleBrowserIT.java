@@ -326,6 +326,8 @@ class ConsoleBrowserIT {
               "leaders/scheduler",
               "jobs",
               "exchange-rates",
+              "timers",
+              "reminders",
               "partitions",
               "tenants",
               "queues",

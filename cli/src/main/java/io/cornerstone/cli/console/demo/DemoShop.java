@@ -10,6 +10,7 @@ import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.CoordinatedJob;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.CoordinatedRateLimiter;
+import io.cornerstone.recipes.CoordinatedTimers;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.JobRun;
@@ -18,6 +19,8 @@ import io.cornerstone.recipes.queue.QueueOptions;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -71,9 +75,12 @@ final class DemoShop implements AutoCloseable {
         startMailer(instance("mailer-" + i), i);
       }
       runOnce(instances.get(0).job("exchange-rates"));
+      setReminders(instances.get(0).timers("reminders", Codec.UTF8));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
+    } catch (TimeoutException e) {
+      throw new IOException("the demonstration's cluster does not answer", e);
     }
   }
 
@@ -154,6 +161,17 @@ final class DemoShop implements AutoCloseable {
     hold(shop.lock("locks/nightly-report"), 45_000);
     hold(shop.lock("locks/stock-count"), 2000);
     shop.queue("queues/emails", Codec.UTF8, ONE_DELIVERY).onItem(1, this::send);
+    shop.timers("reminders", Codec.UTF8).onDue(1, timer -> pause(3000));
+  }
+
+  private static void setReminders(CoordinatedTimers<String> reminders)
+      throws InterruptedException, TimeoutException {
+    Instant now = InstantSource.system().instant();
+    reminders.set("cart-311", Schedule.at(now.plus(Duration.ofMinutes(5))), "your cart is waiting");
+    reminders.set("order-4188", Schedule.at(now.plus(Duration.ofHours(70))), "ask for a review");
+    reminders.set("stock-alerts", Schedule.every(Duration.ofSeconds(20)), "back in stock");
+    reminders.set(
+        "tenant-3", Schedule.cron("0 6 * * MON", ZoneId.of("Asia/Tokyo")), "weekly sales report");
   }
 
   /** Some emails fail the first time, so there are dead letters, and a retry succeeds. */
