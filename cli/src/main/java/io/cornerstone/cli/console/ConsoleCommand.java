@@ -131,7 +131,10 @@ public final class ConsoleCommand {
         ConsoleServer.start(settings, InstantSource.system(), process.err()::println)) {
       String mode = settings.allowsWrites() ? "writes allowed" : "read-only";
       process.out().println("Console (" + mode + "): " + server.url());
-      settings.publicUrl().ifPresent(url -> process.out().println("Through the proxy: " + url));
+      String token = server.url().getPath().substring(1);
+      settings
+          .publicUrl()
+          .ifPresent(url -> process.out().println("Through the proxy: " + url + token));
       stop.join();
     }
   }

@@ -11,13 +11,16 @@ import io.cornerstone.testkit.junit.WithCluster;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A console that has an identity of its own serves only those who know its printed address. */
 @WithCluster
@@ -55,11 +58,47 @@ class ConsoleTokenIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSocketFileMayProtectItsCluster(boolean hasUser, @TempDir Path folder) {
+    ClientConfig config =
+        ClientConfig.DEFAULT.withEndpoints(List.of("unix://" + folder.resolve("s")));
+    try (RunningConsole console =
+        new RunningConsole(hasUser ? config.withCredentials(USER) : config, false)) {
+      assertThat(console.url().getPath()).startsWith("/token-");
+    }
+  }
+
+  @Test
+  void theAddressWithoutItsLastSlashLeadsToTheConsole(TestCluster cluster) {
+    ClientConfig config = RunningConsole.config(cluster).withCredentials(USER);
+    try (RunningConsole console = new RunningConsole(config, false)) {
+      String path = console.url().getPath();
+      HttpResponse<String> moved = get(console, path.substring(0, path.length() - 1));
+      assertThat(moved.statusCode()).isEqualTo(302);
+      assertThat(moved.headers().firstValue("Location")).contains(path.substring(1));
+      assertThat(get(console, "/token-00").headers().firstValue("Location")).contains("token-00/");
+    }
+  }
+
   @Test
   void aConsoleWithoutAnIdentityNeedsNoToken(TestCluster cluster) {
     try (RunningConsole console = new RunningConsole(RunningConsole.config(cluster), false)) {
       assertThat(console.url()).hasPath("/");
       assertThat(get(console, "/api/keys").statusCode()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void aProxyOnLoopbackThatGuardsNothingNeedsTheToken(TestCluster cluster) {
+    ClientConfig config = RunningConsole.config(cluster).withCredentials(USER);
+    Optional<PublicUrl> proxy = Optional.of(PublicUrl.parse("http://localhost:8080/ops/", false));
+    try (RunningConsole console = new RunningConsole(config, false, proxy)) {
+      for (String start : List.of("", "/ops")) {
+        assertThat(get(console, start + "/api/keys").statusCode()).isEqualTo(403);
+        assertThat(get(console, start + console.url().getPath() + "api/keys").statusCode())
+            .isEqualTo(200);
+      }
     }
   }
 

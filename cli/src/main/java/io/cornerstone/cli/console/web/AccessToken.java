@@ -9,15 +9,17 @@ import java.util.regex.Pattern;
 
 /**
  * Keeps the other users of the machine out of a console that acts with a secret, a certificate or a
- * user of its own. The token is the first folder of the console's address, so the relative links of
- * the pages keep it. A browser would send a cookie to every port of the host.
+ * user of its own, or through a socket file. The token is the first folder of the console's
+ * address, so the relative links of the pages keep it. A browser would send a cookie to every port
+ * of the host.
  */
 final class AccessToken {
   /** Admits every request. */
   static final AccessToken NONE = new AccessToken("/");
 
   private static final int RANDOM_BYTES = 16;
-  private static final Pattern FOLDER = Pattern.compile("^/token-[0-9a-f]+(?=/)");
+  private static final Pattern BARE = Pattern.compile("/token-[0-9a-f]+");
+  private static final Pattern FOLDER = Pattern.compile("^" + BARE.pattern() + "(?=/)");
 
   private final String root;
 
@@ -36,6 +38,11 @@ final class AccessToken {
    */
   static String removeFrom(String path) {
     return FOLDER.matcher(path).replaceFirst("");
+  }
+
+  /** Returns whether a path is any token, without the slash after it. */
+  static boolean lacksSlash(String path) {
+    return BARE.matcher(path).matches();
   }
 
   /** Returns the path of the console's address. */

@@ -68,14 +68,15 @@ public record ConsoleSettings(
 
   /**
    * Returns whether a request without a login could see more than its sender could in the cluster.
-   * At a public URL, people log in, or the proxy guards the access.
+   * The permissions of a socket file can protect a cluster as a credential does.
    */
   boolean needsToken() {
     boolean hasIdentity =
         hasUser(client)
             || client.tls().certificate().isPresent()
-            || client.tls().sharedSecretKey().isPresent();
-    return hasIdentity && isLoopback() && publicUrl.isEmpty();
+            || client.tls().sharedSecretKey().isPresent()
+            || client.endpoints().stream().anyMatch(url -> url.startsWith("unix://"));
+    return hasIdentity && !needsLogin() && publicUrl.filter(PublicUrl::isGuarded).isEmpty();
   }
 
   boolean isLoopback() {

@@ -48,12 +48,7 @@ final class Router implements HttpHandler {
   @Override
   public void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
-      String requested = rawPath(exchange);
-      String path =
-          settings
-              .publicUrl()
-              .map(url -> url.ownPath(requested))
-              .orElse(AccessToken.removeFrom(requested));
+      String path = AccessToken.removeFrom(ownPath(exchange));
       Reply reply;
       try {
         reply = route(path, exchange);
@@ -69,8 +64,16 @@ final class Router implements HttpHandler {
     }
   }
 
-  private static String rawPath(HttpExchange exchange) {
-    return requireNonNullElse(exchange.getRequestURI().getRawPath(), "");
+  /** Returns the requested path without that of a proxy. */
+  private String ownPath(HttpExchange exchange) {
+    String requested = requireNonNullElse(exchange.getRequestURI().getRawPath(), "");
+    return settings.publicUrl().map(url -> url.ownPath(requested)).orElse(requested);
+  }
+
+  /** The links of the page are relative, so they need the slash. */
+  private static Refusal addSlash(String location, HttpExchange exchange) {
+    exchange.getResponseHeaders().set("Location", location + "/");
+    return new Refusal(Refusal.MOVED, "The address of the console ends in a slash.");
   }
 
   private static Refusal unexpected(RuntimeException thrown) {
@@ -88,8 +91,10 @@ final class Router implements HttpHandler {
       throw new Refusal(Refusal.BAD_METHOD, "This method is not supported.");
     }
     if (settings.publicUrl().filter(url -> url.path().equals(path + "/")).isPresent()) {
-      exchange.getResponseHeaders().set("Location", path + "/"); // The page's links are relative.
-      throw new Refusal(Refusal.MOVED, "The address of the console ends in a slash.");
+      throw addSlash(path, exchange);
+    }
+    if (AccessToken.lacksSlash(path)) {
+      throw addSlash(path.substring(1), exchange); // Relative, so it keeps the path of a proxy.
     }
     if (!isApi) {
       return StaticFiles.read(path);
@@ -105,7 +110,7 @@ final class Router implements HttpHandler {
     }
     Viewer viewer = logins.viewer(token(exchange));
     if (!logins.isLogin(viewer)) {
-      accessToken.check(rawPath(exchange));
+      accessToken.check(ownPath(exchange));
     }
     try {
       return isPost ? write(name, viewer, exchange) : read(name, viewer, exchange);
