@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -149,6 +150,39 @@ class TimersBrowserIT {
       browser.await("the dismissal", () -> !browser.text("main").contains("no such tenant"));
       assertThat(timers.get("tenant-5").orElseThrow().deadLetter()).isEmpty();
       timers.cancel("tenant-5");
+    }
+  }
+
+  @Test
+  void aTimerIsPausedRunAndResumed() throws Exception {
+    Semaphore runs = new Semaphore(0);
+    try (Coordinator coordinator = Coordinator.of(client)) {
+      CoordinatedTimers<String> timers = coordinator.timers("exports", Codec.UTF8);
+      timers.set("tenant-9", Schedule.at(Instant.parse("2099-07-15T12:00:00Z")), "export");
+      browser.open(console.url(), "timer?name=exports");
+      confirm("Pause");
+      browser.awaitText("[aria-label=Timers] tbody", "tenant-9", "Paused", "Resume");
+      browser.awaitText("[data-key=Paused] strong", "1");
+      assertThat(browser.text("[aria-label=Timers] tbody")).doesNotContain(" days");
+      assertThat(timers.get("tenant-9").orElseThrow().isPaused()).isTrue();
+      browser.screenshot("timer-paused");
+      browser.click("Timers");
+      browser.awaitText("tbody", "exports", "1 paused");
+      browser.click("exports");
+
+      confirm("Run now");
+      browser.await("the request", () -> browser.text("dialog").isEmpty());
+      confirm("Run now"); // No handler has taken the first run.
+      browser.awaitText("dialog [role=alert]", "has not ended");
+      assertThat(browser.text("dialog")).doesNotContain("may have been made");
+      browser.click("Cancel");
+      timers.onDue(1, timer -> runs.release());
+      cluster.await("the run", () -> runs.availablePermits() == 1);
+
+      confirm("Resume");
+      browser.awaitText("[aria-label=Timers] tbody", " days", "Jul 2099", "Pause");
+      assertThat(timers.get("tenant-9").orElseThrow().isPaused()).isFalse();
+      timers.cancel("tenant-9");
     }
   }
 

@@ -56,6 +56,9 @@ final class Api {
     writes.put("dead-letter/drop", RecipeCalls::drop);
     reads.put("timers", TimerCalls::timers);
     writes.put("timer/cancel", TimerCalls::cancel);
+    writes.put("timer/pause", TimerCalls::pause);
+    writes.put("timer/resume", TimerCalls::resume);
+    writes.put("timer/run", TimerCalls::runNow);
     writes.put("timer/retry", TimerCalls::retry);
     writes.put("timer/dismiss", TimerCalls::dismiss);
     reads.put("delayed", TimerCalls::delayed);

@@ -7,6 +7,7 @@ import io.cornerstone.cli.inspect.TimerJson;
 import io.cornerstone.cli.inspect.TimerList;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.concurrent.CancellationException;
 
 /** The calls about timers and delayed items. Their JSON is that of {@code ctl recipes}. */
 final class TimerCalls {
@@ -23,6 +24,24 @@ final class TimerCalls {
 
   static boolean cancel(Viewer viewer, Request request) {
     return list(viewer, request).cancel(request.required("key"));
+  }
+
+  static boolean pause(Viewer viewer, Request request) {
+    return list(viewer, request).pause(request.required("key"));
+  }
+
+  static boolean resume(Viewer viewer, Request request) {
+    return list(viewer, request).resume(request.required("key"));
+  }
+
+  static boolean runNow(Viewer viewer, Request request) {
+    try {
+      return list(viewer, request).runNow(request.required("key"));
+    } catch (CancellationException e) {
+      throw e; // The console is stopping, and the outcome is unknown.
+    } catch (IllegalStateException e) {
+      throw new Refusal(Refusal.CONFLICT, "Nothing was done: " + e.getMessage());
+    }
   }
 
   static boolean retry(Viewer viewer, Request request) {

@@ -7,10 +7,16 @@ import { ask, badge, button, card, head, muted, notice, pager, searchField, tabl
 import { Handlers, problemBadges, problemNotices } from './handlers.js';
 import { asKey, firstLine, keySearchLink, keysLink, nameOf, recipeLink, short, since } from './recipe-parts.js';
 
-/** @typedef {{count: number, due: number, dead: number, lacksHandler: boolean, nextAt?: string}} Timers */
+/** @typedef {{count: number, due: number, dead: number, paused: number, lacksHandler: boolean, nextAt?: string}} Timers */
 /** @typedef {{payload?: string, payloadHex?: string, lastFailure?: import('./queue.js').Failure}} Content */
-/** @typedef {Content & {key: string, schedule: string, nextRun?: string, retryAt?: string, deadLetter?: string}} Timer */
+/** @typedef {Content & {key: string, schedule: string, paused: boolean, nextRun?: string, retryAt?: string, deadLetter?: string}} Timer */
 /** @typedef {Content & {id: string, dueAt: string, deliveries: number}} Delayed */
+
+const ACTIONS = {
+  run: { verb: 'Run now', effect: 'A handler runs it once more, after the current run, even while it is paused. It keeps its due time and its dead letter.' },
+  pause: { verb: 'Pause', effect: 'No due time starts until it is resumed, even if the application sets it again. The current run continues. It keeps its schedule, its payload and its dead letter.' },
+  resume: { verb: 'Resume', effect: 'If due times have passed, one run covers them now.' },
+};
 
 /**
  * @param {string | undefined} time
@@ -22,6 +28,14 @@ function due(time, now) {
     ? h('time.due', { datetime: time }, left > 0 ? `in ${duration(left)}` : `due for ${duration(-left)}`, ' ', h('small', {}, dateAndTime(time)))
     : muted('none');
 }
+
+/**
+ * @param {Timer} timer
+ * @param {number} now
+ */
+const nextRunOf = ({ paused, nextRun, retryAt }, now) => (paused
+  ? [badge('Paused', 'warn'), nextRun && h('small', {}, `due ${dateAndTime(nextRun)}`)]
+  : [due(nextRun, now), retryAt && h('div', {}, 'retry ', due(retryAt, now))]);
 
 /** @param {Content} content */
 const payloadOf = ({ payload, payloadHex }) => payload ?? `0x${payloadHex}`;
@@ -41,7 +55,7 @@ const PAYLOAD = { title: 'Payload', cell: (content) => h('span.mono', {}, short(
  */
 export const timerColumns = (now) => [
   { title: 'Name', cell: recipeLink },
-  { title: 'Timers', cell: ({ timers }) => number(timers?.count ?? 0) },
+  { title: 'Timers', cell: ({ timers }) => [number(timers?.count ?? 0), ' ', Boolean(timers?.paused) && badge(`${number(timers?.paused ?? 0)} paused`, 'warn')] },
   { title: 'Due', cell: (recipe) => [number(recipe.timers?.due ?? 0), ' ', recipe.timers?.lacksHandler && badge('No handler', 'warn'), problemBadges(recipe, now)] },
   { title: 'Running', cell: ({ holderCount }) => number(holderCount) },
   { title: 'Dead letters', cell: ({ timers }) => (timers?.dead ? badge(number(timers.dead), 'bad') : '0') },
@@ -70,6 +84,7 @@ const tiles = (recipe, now) => h('div.tiles', {},
   tile('Set', number(recipe.timers?.count ?? 0), recipe.timers?.due ? 'including those that are due' : ['next: ', due(recipe.timers?.nextAt, now)]),
   tile('Due', number(recipe.timers?.due ?? 0), 'waiting for a handler', recipe.waitingSince && [', the first for ', since(recipe.waitingSince, now)]),
   tile('Running', number(recipe.holderCount ?? 0), 'taken by a handler'),
+  tile('Paused', number(recipe.timers?.paused ?? 0), 'until they are resumed'),
   tile('Dead letters', h(recipe.timers?.dead ? 'span.bad' : 'span', {}, number(recipe.timers?.dead ?? 0)), 'failed for good'));
 
 /**
@@ -98,17 +113,17 @@ export function timerPage(context) {
 
   const timers = () => table(page.items, ({ key }) => key, [
     { title: 'Key', cell: ({ key, schedule }) => [h('span.name', {}, key), h('small', {}, schedule)] },
-    { title: 'Next run', cell: ({ key, nextRun, retryAt }) => [due(nextRun, context.now()), runningOn(key), retryAt && h('div', {}, 'retry ', due(retryAt, context.now()))] },
+    { title: 'Next run', cell: (timer) => [nextRunOf(timer, context.now()), runningOn(timer.key)] },
     PAYLOAD,
     { title: 'Failure', cell: ({ deadLetter, lastFailure }) => [deadLetter && [badge('Dead letter', 'bad'), ` of ${dateAndTime(deadLetter)}`], lastFailure && h('small', {}, firstLine(lastFailure.error))] },
     {
       title: '',
       isRight: true,
-      cell: (timer) => [
+      cell: (timer) => h('span.row.actions', {},
         button('View', () => ask({ title: timer.key, content: contentView(timer) })),
         context.allowsWrites && [timer.deadLetter && [button('Retry', () => retry(name, timer)), button('Dismiss', () => dismiss(name, timer))],
-          button('Cancel timer', () => cancel(name, timer))],
-      ],
+          control('run', name, timer), control(timer.paused ? 'resume' : 'pause', name, timer),
+          button('Cancel timer', () => cancel(name, timer))]),
     },
   ], place.key ? noMatch(place) : 'No timer was found.');
 
@@ -176,6 +191,18 @@ export function delayedPage(context) {
     ],
   };
 }
+
+/**
+ * @param {keyof typeof ACTIONS} action
+ * @param {string} name
+ * @param {Timer} timer
+ */
+const control = (action, name, timer) => button(ACTIONS[action].verb, () => ask({
+  title: `${ACTIONS[action].verb}: ${timer.key}?`,
+  content: [h('p', {}, ACTIONS[action].effect), contentView(timer)],
+  verb: ACTIONS[action].verb,
+  action: () => change(`timer/${action}`, { name, key: timer.key }),
+}));
 
 /**
  * @param {string} name
