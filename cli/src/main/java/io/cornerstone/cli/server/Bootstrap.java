@@ -4,6 +4,7 @@ import io.cornerstone.cli.discovery.RegistryDiscovery;
 import io.cornerstone.cli.discovery.RegistrySettings;
 import io.cornerstone.cli.discovery.SrvDiscovery;
 import io.cornerstone.cli.discovery.SystemSrvLookup;
+import io.cornerstone.cli.flags.Flag;
 import io.cornerstone.cli.flags.FlagType;
 import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.cli.flags.OneLine;
@@ -14,6 +15,7 @@ import io.cornerstone.cli.v2.client.V2Client;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.input.PlainEndpoints;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.server.ClusterConfig;
 import io.cornerstone.server.ServerConfig;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Discovers the initial cluster members, by DNS or a registry, if the flags do not list them. A
@@ -122,6 +125,7 @@ final class Bootstrap {
   }
 
   private ServerConfig byRegistry(DiscoverySettings settings) throws IOException {
+    requireTlsUsed(settings);
     final String name = config.name();
     final List<String> urls =
         config.listeners().advertisedPeerUrls().stream().map(URI::toString).sorted().toList();
@@ -138,6 +142,30 @@ final class Bootstrap {
       return config.withCluster(clusterOf(UrlParser.parseMembers(cluster)).withToken(token));
     } catch (FlagType.BadValueException e) {
       throw new IOException("discovery: invalid peer URL: " + e.getMessage(), e);
+    }
+  }
+
+  private void requireTlsUsed(DiscoverySettings settings) throws IOException {
+    final List<String> files =
+        Stream.of(
+                DiscoveryFlags.DISCOVERY_CACERT,
+                DiscoveryFlags.DISCOVERY_CERT,
+                DiscoveryFlags.DISCOVERY_KEY)
+            .filter(flag -> !values.get(flag).isEmpty())
+            .map(values::name)
+            .toList();
+    final Flag<?> source =
+        settings.url().isPresent() ? DiscoveryFlags.DISCOVERY : DiscoveryFlags.DISCOVERY_ENDPOINTS;
+    final List<String> endpoints =
+        settings
+            .url()
+            .map(
+                url -> List.of(url.getScheme() + "://" + url.getRawAuthority())) // Hides its token.
+            .orElse(settings.endpoints());
+    try {
+      PlainEndpoints.requireTlsUsed(endpoints, values.name(source), files);
+    } catch (IllegalArgumentException e) {
+      throw new IOException("discovery: " + e.getMessage(), e);
     }
   }
 

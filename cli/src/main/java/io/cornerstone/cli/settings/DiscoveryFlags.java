@@ -12,7 +12,7 @@ public final class DiscoveryFlags {
   private static final FlagTable TABLE = new FlagTable();
   private static final FlagGroup IN_DISCOVERY = new FlagGroup(TABLE, Flag.Group.DISCOVERY);
 
-  static final Flag<String> DISCOVERY =
+  public static final Flag<String> DISCOVERY =
       IN_DISCOVERY.works(
           "discovery", FlagType.TEXT, "", "URL of the new cluster at a v2 discovery service.");
 
@@ -44,7 +44,7 @@ public final class DiscoveryFlags {
           "",
           "Suffix of the service name in the SRV records.");
 
-  static final Flag<Set<String>> DISCOVERY_ENDPOINTS =
+  public static final Flag<Set<String>> DISCOVERY_ENDPOINTS =
       IN_DISCOVERY.works(
           "discovery-endpoints",
           FlagType.LIST,
