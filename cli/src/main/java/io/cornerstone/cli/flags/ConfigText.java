@@ -80,9 +80,13 @@ final class ConfigText {
 
   static boolean isEmptyOrFalse(Node value) {
     if (value instanceof ScalarNode scalar) {
-      return scalar.getValue().isEmpty() || isOneOf(FALSE, scalar.getValue());
+      return isEmptyOrFalse(scalar.getValue());
     }
     return value instanceof CollectionNode<?> collection && collection.getValue().isEmpty();
+  }
+
+  static boolean isEmptyOrFalse(String text) {
+    return text.isEmpty() || isOneOf(FALSE, text);
   }
 
   private static String text(Node value, String source) {

@@ -108,6 +108,18 @@ public record Flag<T>(
     }
   }
 
+  /**
+   * Returns whether a value that was never checked asks for more than the default. An invalid value
+   * does, unless it is a word such as {@code no}.
+   */
+  public boolean isAskedFor(String text, String source) {
+    try {
+      return !isDefault(text, source);
+    } catch (BadUsageException e) {
+      return !ConfigText.isEmptyOrFalse(text);
+    }
+  }
+
   public boolean isDefault(String text, String source) {
     return parse(text, source).equals(parse(defaultText, "the default of --" + name));
   }

@@ -38,7 +38,7 @@ final class IgnoredRules {
     final FlagValues.Given ignored = values.ignored().get(rule.name());
     if (ignored != null
         && !isAnySet(values, equivalents)
-        && !rule.isDefault(ignored.text(), ignored.source())) {
+        && rule.isAskedFor(ignored.text(), ignored.source())) {
       throw new BadUsageException(
           "%s has no effect on callers beside a configuration file: set %s in the file, or remove it"
               .formatted(ignored.source(), values.name(rule)));

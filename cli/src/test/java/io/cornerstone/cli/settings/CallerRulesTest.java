@@ -52,6 +52,7 @@ class CallerRulesTest {
           FILE PEER_SECTION trusted-ca-file: ca, allowed-cns: [a]} | key 'peer-transport-security.allowed-cns' | allowed-cn,
           --trusted-ca-file=ca FILE name: a                | flag --trusted-ca-file | key 'client-transport-security.trusted-ca-file'
           ETCD_CLIENT_CERT_AUTH=true FILE peer-trusted-ca-file: ca | environment variable ETCD_CLIENT_CERT_AUTH | key 'client-transport-security.client-cert-auth'
+          ETCD_CLIENT_CERT_AUTH=yes FILE name: a           | environment variable ETCD_CLIENT_CERT_AUTH has no effect | key 'client-transport-security.client-cert-auth'
           --peer-crl-file=crl FILE peer-trusted-ca-file: ca | flag --peer-crl-file | key 'peer-crl-file'
           --peer-cert-allowed-cn=a FILE peer-trusted-ca-file: ca | flag --peer-cert-allowed-cn | key 'peer-transport-security.allowed-cn'
           ETCD_JOIN_SECRET=0123456789abcdef FILE name: a   | environment variable ETCD_JOIN_SECRET | key 'join-secret'
@@ -87,6 +88,7 @@ class CallerRulesTest {
         "FILE unknown: true;socket-options: {unknown: true}",
         "--name=b --cert-file=c ETCD_AUTO_TLS=true ETCD_SNAPSHOT_COUNT=many FILE name: a",
         "--client-cert-auth=false ETCD_TRUSTED_CA_FILE= ETCD_PEER_CLIENT_CERT_AUTH=0 FILE name: a",
+        "ETCD_CLIENT_CERT_AUTH=no ETCD_PEER_CLIENT_CERT_AUTH=Off FILE name: a",
         "--client-cert-auth --trusted-ca-file=other FILE CLIENT_SECTION trusted-ca-file: ca}",
         "--peer-cert-allowed-hostname=a FILE PEER_SECTION trusted-ca-file: ca, allowed-cn: [a]}",
         "--trusted-ca-file=ca ETCD_JOIN_SECRET=s FILE join: a:1;join-secret-file: s",
