@@ -1,9 +1,8 @@
 package io.cornerstone.server;
 
 import io.cornerstone.server.boot.ConfigAccess;
-import io.cornerstone.server.boot.SettingNames;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Gives the other packages what the configuration keeps from users. */
 final class ConfigInternals implements ConfigAccess {
@@ -23,31 +22,12 @@ final class ConfigInternals implements ConfigAccess {
   }
 
   @Override
-  public Optional<SettingNames> settingNames(TlsConfig tls) {
-    final List<String> names = tls.settingNames();
-    return names.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new SettingNames(
-                names.get(0),
-                names.get(1),
-                names.get(2),
-                names.get(3),
-                names.get(4),
-                names.get(5),
-                names.get(6)));
+  public Optional<UnaryOperator<String>> settingNames(TlsConfig tls) {
+    return Optional.ofNullable(tls.settingNames());
   }
 
   @Override
-  public TlsConfig withSettingNames(TlsConfig tls, SettingNames names) {
-    return tls.withSettingNames(
-        List.of(
-            names.urls(),
-            names.certificate(),
-            names.ca(),
-            names.requiredCertificate(),
-            names.revocationList(),
-            names.allowedHosts(),
-            names.allowedNames()));
+  public TlsConfig withSettingNames(TlsConfig tls, UnaryOperator<String> names) {
+    return tls.withSettingNames(names);
   }
 }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +57,7 @@ public final class TlsConfig {
 
     // These only decide the messages at the start.
     boolean hasEmptyCaList;
-    List<String> settingNames = List.of(); // ConfigInternals knows their order.
+    @Nullable UnaryOperator<String> settingNames; // Null for Java calls.
 
     Draft copy() {
       try {
@@ -339,11 +340,11 @@ public final class TlsConfig {
     return settings.hasEmptyCaList;
   }
 
-  List<String> settingNames() {
+  @Nullable UnaryOperator<String> settingNames() {
     return settings.settingNames;
   }
 
-  TlsConfig withSettingNames(List<String> names) {
+  TlsConfig withSettingNames(UnaryOperator<String> names) {
     final Draft changed = settings.copy();
     changed.settingNames = names;
     return new TlsConfig(changed);

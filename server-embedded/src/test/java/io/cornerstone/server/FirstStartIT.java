@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FirstStartIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final long INCREASE = 1000;
+  private static final String FORCE = "ClusterConfig.withForcesNewCluster";
 
   private final Path root;
   private final Cluster cluster;
@@ -74,7 +75,7 @@ class FirstStartIT {
     assertRefused(cluster.config(2), "was removed", addition);
     call(client -> client.cluster().memberAdd(List.of(url)));
     assertThat(cluster.client(1).get("order")).contains("paid"); // Both peers know the addition.
-    assertRefused(cluster.config(2), "added again", "--initial-cluster-state=existing");
+    assertRefused(cluster.config(2), "added again", "ClusterConfig.withJoinsExisting");
 
     cluster.launch(joining(2));
     cluster.awaitReady(2);
@@ -119,9 +120,12 @@ class FirstStartIT {
     final long id = wiped.memberId();
     final String url = wiped.peerUrls().get(0).toString();
 
-    cluster.launch(2);
+    launchAndCaptureLog(2);
 
     assertStops(wiped, "has already been bootstrapped", "ctl member remove", "delete the file");
+    assertStops(wiped, FORCE);
+    assertThat(log.toString(StandardCharsets.UTF_8))
+        .containsPattern("member stops: name=m1 reason=member \\w+ has already .*" + FORCE);
     try (Stream<Path> files = Files.list(root.resolve("m1/member"))) {
       assertThat(files.map(file -> file.getFileName().toString()))
           .containsExactlyInAnyOrder("lock", "refused");
@@ -179,7 +183,7 @@ class FirstStartIT {
       cluster.kill(2);
       empty(2);
 
-      assertRefused(cluster.config(2), "has already been bootstrapped", "--force-new-cluster");
+      assertRefused(cluster.config(2), "has already been bootstrapped", FORCE);
     }
   }
 
@@ -295,9 +299,9 @@ class FirstStartIT {
     cluster.client(0).put("order", "paid");
     cluster.kill(0);
 
-    assertRefused(forced(0), "m1", "m2", "stop them", "--force-new-cluster", "restore a snapshot");
+    assertRefused(forced(0), "m1", "m2", "stop them", FORCE, "restore a snapshot");
     cluster.kill(2);
-    assertRefused(forced(0), "m1", "withForcesNewCluster");
+    assertRefused(forced(0), "m1", FORCE);
 
     start(0);
     assertThat(call(client -> client.cluster().memberList()).members()).hasSize(3);
@@ -375,7 +379,8 @@ class FirstStartIT {
   private void assertRefused(ServerConfig config, String... parts) {
     assertThatThrownBy(() -> cluster.launch(config))
         .isInstanceOf(ServerStartException.class)
-        .hasMessageContainingAll(parts);
+        .hasMessageContainingAll(parts)
+        .hasMessageNotContainingAny("--force-new-cluster", "--initial-cluster-state");
   }
 
   private ServerConfig joining(int number) {

@@ -89,15 +89,15 @@ public final class ConfigSections {
   }
 
   /** Returns the key of a flag: that in a section for security, or else that at the top level. */
-  static String keyOf(Flag<?> flag) {
+  static String keyOf(String flag) {
     for (String section : List.of(CLIENT, PEER)) {
       for (Map.Entry<String, String> entry : flags(section).entrySet()) {
-        if (entry.getValue().equals(flag.name())) {
+        if (entry.getValue().equals(flag)) {
           return section + "." + entry.getKey();
         }
       }
     }
-    return flag.name();
+    return flag;
   }
 
   static String flagOf(String key) {

@@ -65,6 +65,10 @@ public record Flag<T>(
 
   /** Returns the environment variable that sets this flag. */
   public String variable() {
+    return variableOf(name);
+  }
+
+  static String variableOf(String name) {
     return "ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 

@@ -98,16 +98,32 @@ public record FlagValues(
 
   /** Returns the source of a value, or else its name in the form of the other values. */
   public String name(Flag<?> flag) {
-    if (isGiven(flag)) {
-      return source(flag);
+    return name(flag.name());
+  }
+
+  /**
+   * Like {@link #name(Flag)}.
+   *
+   * @param setting the name of a flag, which may be followed by {@code =} and a value
+   */
+  public String name(String setting) {
+    int equals = setting.indexOf('=');
+    if (equals >= 0) {
+      return name(setting.substring(0, equals))
+          + (isFromFile ? " set to " : "=")
+          + setting.substring(equals + 1);
+    }
+    Given set = given.get(setting);
+    if (set != null) {
+      return set.source();
     } else if (isFromFile) {
-      return "key '" + ConfigSections.keyOf(flag) + "'";
+      return "key '" + ConfigSections.keyOf(setting) + "'";
     }
     boolean hasFlags =
         given.values().stream().anyMatch(value -> value.source().startsWith("flag "));
     return hasFlags || given.isEmpty()
-        ? "flag --" + flag.name()
-        : "environment variable " + flag.variable();
+        ? "flag --" + setting
+        : "environment variable " + Flag.variableOf(setting);
   }
 
   /** Returns the flag, variable or key that set the value, for messages. */

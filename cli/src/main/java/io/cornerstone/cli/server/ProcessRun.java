@@ -105,10 +105,8 @@ final class ProcessRun {
       instance = started;
       started.ready().thenRun(() -> announce(join));
       started.stopped().join();
-    } catch (BadUsageException e) {
+    } catch (BadUsageException | ServerStartException e) {
       return fail(OneLine.of(e));
-    } catch (ServerStartException e) {
-      return fail(JoinSettings.describe(e, values));
     } catch (CompletionException e) {
       return fail("the instance cannot go on: " + OneLine.of(causeOf(e)));
     }

@@ -5,14 +5,11 @@ import io.cornerstone.cli.flags.Flag;
 import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.cli.flags.OneLine;
 import io.cornerstone.internal.input.FileNames;
-import io.cornerstone.internal.input.MissingSettingException;
 import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;
-import io.cornerstone.server.ServerStartException;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Converts the flags of a cluster that forms itself. */
@@ -46,24 +43,6 @@ public final class JoinSettings {
     } catch (IllegalArgumentException e) {
       throw new BadUsageException(OneLine.of(e));
     }
-  }
-
-  /** Describes a failed start. A missing setting is named in the form in which join was given. */
-  public static String describe(ServerStartException failure, FlagValues values) {
-    return failure.getCause() instanceof MissingSettingException missing
-        ? missing.message(name -> formOf(name, values))
-        : OneLine.of(failure);
-  }
-
-  private static String formOf(String name, FlagValues values) {
-    if (values.isFromFile()) {
-      return "the key '" + name + "'";
-    }
-    return values.source(JoinFlags.JOIN).startsWith("flag ") ? "--" + name : variableOf(name);
-  }
-
-  private static String variableOf(String name) {
-    return "ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 
   private static Optional<String> read(FlagValues values, Flag<String> flag) {
@@ -140,7 +119,7 @@ public final class JoinSettings {
     if (isSet(values, text) && values.source(text).startsWith("flag ")) {
       throw new BadUsageException(
           "other users can read a command line: use --%s or %s"
-              .formatted(file.name(), variableOf(text.name())));
+              .formatted(file.name(), text.variable()));
     }
     if (isSet(values, text) && isSet(values, file)) {
       throw new BadUsageException("set only one of %s and %s".formatted(text.name(), file.name()));

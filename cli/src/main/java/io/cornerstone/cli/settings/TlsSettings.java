@@ -94,9 +94,7 @@ public final class TlsSettings {
     }
     return CallerSettings.named(
         JoinSettings.hasSecret(values) ? config : settings.withRules(TlsFlags.CLIENTS, config),
-        values,
-        TlsFlags.CLIENTS,
-        MemberFlags.LISTEN_CLIENT_URLS);
+        values);
   }
 
   /** An instance without client URLs chooses one, which has https if there is a certificate. */
@@ -115,7 +113,7 @@ public final class TlsSettings {
   }
 
   /** Like {@link #clients}, for a proxy. It uses TLS if it has a certificate. */
-  public static TlsConfig proxyClients(FlagValues values, Flag<String> address) {
+  public static TlsConfig proxyClients(FlagValues values) {
     final TlsSettings settings = new TlsSettings(values);
     final boolean isUsed = !settings.hasNoCertificate(TlsFlags.CLIENTS);
     if (values.get(TlsFlags.CLIENTS.certificate()).isEmpty()
@@ -123,8 +121,7 @@ public final class TlsSettings {
       throw new BadUsageException("--trusted-ca-file needs --cert-file and --key-file");
     }
     final TlsConfig config = settings.config(TlsFlags.CLIENTS, isUsed);
-    return CallerSettings.named(
-        settings.withRules(TlsFlags.CLIENTS, config), values, TlsFlags.CLIENTS, address);
+    return CallerSettings.named(settings.withRules(TlsFlags.CLIENTS, config), values);
   }
 
   /** Like {@link #clients}, for other members. */
@@ -141,11 +138,9 @@ public final class TlsSettings {
       AllowLists.refuseEmpty(values, TlsFlags.PEERS);
     }
     // A member without an https URL of its own still verifies the members that it calls.
-    final TlsConfig config =
-        settings
-            .withRules(TlsFlags.PEERS, settings.config(TlsFlags.PEERS, url.isPresent()))
-            .withAddressCheck(!values.get(TlsFlags.PEER_SKIP_CLIENT_SAN_VERIFICATION));
-    return CallerSettings.named(config, values, TlsFlags.PEERS, MemberFlags.LISTEN_PEER_URLS);
+    return settings
+        .withRules(TlsFlags.PEERS, settings.config(TlsFlags.PEERS, url.isPresent()))
+        .withAddressCheck(!values.get(TlsFlags.PEER_SKIP_CLIENT_SAN_VERIFICATION));
   }
 
   /** Returns an https URL, unless a shared secret replaces the certificates. */

@@ -2,6 +2,7 @@ package io.cornerstone.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import io.cornerstone.server.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,10 +33,11 @@ final class MainProcess implements AutoCloseable {
     command.addAll(List.of(jvmFlags));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
     command.addAll(
-        List.of(
-            line.replace("CLIENT", "127.0.0.1:" + FreePorts.one())
-                .replace("PEER", "127.0.0.1:" + FreePorts.one())
-                .split(" ")));
+        Splitter.on(' ')
+            .omitEmptyStrings()
+            .splitToList(
+                line.replace("CLIENT", "127.0.0.1:" + FreePorts.one())
+                    .replace("PEER", "127.0.0.1:" + FreePorts.one())));
     output = Files.createTempFile(directory, "output", ".log");
     ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
     builder.environment().clear();

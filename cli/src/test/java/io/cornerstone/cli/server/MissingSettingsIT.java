@@ -17,21 +17,20 @@ class MissingSettingsIT {
   @Test
   void asAFlag() throws Exception {
     assertThat(refusal("--join=peers.invalid:1", Map.of("ETCD_JOIN_SECRET", SECRET)))
-        .contains("set --cluster-name ");
+        .contains("set flag --cluster-name ");
   }
 
   @Test
   void asAVariable() throws Exception {
-    assertThat(
-            refusal("--name=a", Map.of("ETCD_JOIN", "peers.invalid:1", "ETCD_JOIN_SECRET", SECRET)))
-        .contains("set ETCD_CLUSTER_NAME ");
+    assertThat(refusal("", Map.of("ETCD_JOIN", "peers.invalid:1", "ETCD_JOIN_SECRET", SECRET)))
+        .contains("set environment variable ETCD_CLUSTER_NAME ");
   }
 
   @Test
   void asAKeyOfTheFile() throws Exception {
     Files.writeString(directory.resolve("file"), "join: peers.invalid:1\njoin-secret: " + SECRET);
 
-    assertThat(refusal("--config-file=file", Map.of())).contains("set the key 'cluster-name' ");
+    assertThat(refusal("--config-file=file", Map.of())).contains("set key 'cluster-name' ");
   }
 
   private String refusal(String line, Map<String, String> variables) throws Exception {

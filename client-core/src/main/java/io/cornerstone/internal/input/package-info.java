@@ -18,7 +18,6 @@
  *       work differently here.
  *   <li>{@code PasswordFile}: a password that another program replaces.
  *   <li>{@code PasswordHint}: a likely typing error in a refused password.
- *   <li>{@code MissingSettingException}: a refusal that names a setting in the user's form.
  *   <li>{@code GoDuration}, {@code Dns}: durations; SRV and address records.
  * </ul>
  *

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 record CallerRules(
     TlsConfig tls,
-    SettingNames names,
+    PortNames names,
     List<URI> urls,
     List<URI> metricsUrls,
     boolean verifiesMembers) {
@@ -33,7 +33,7 @@ record CallerRules(
     final ListenerConfig on = config.listeners();
     return new CallerRules(
         config.clientTls(),
-        SettingNames.ofClients(config.clientTls()),
+        PortNames.ofClients(UserForm.of(config), "listen-client-urls"),
         concat(on.clientUrls(), on.httpUrls()),
         on.metricsUrls(),
         /* verifiesMembers= */ false);
@@ -42,7 +42,7 @@ record CallerRules(
   static CallerRules ofPeers(ServerConfig config) {
     return new CallerRules(
         config.peerTls(),
-        SettingNames.ofPeers(config.peerTls()),
+        PortNames.ofPeers(UserForm.of(config)),
         config.listeners().peerUrls(),
         List.of(),
         /* verifiesMembers= */ true);
@@ -50,7 +50,11 @@ record CallerRules(
 
   static CallerRules ofProxy(TlsConfig tls, URI url, List<URI> metricsUrls) {
     return new CallerRules(
-        tls, SettingNames.ofProxy(tls), List.of(url), metricsUrls, /* verifiesMembers= */ false);
+        tls,
+        PortNames.ofClients(UserForm.ofProxy(tls), "listen-addr"),
+        List.of(url),
+        metricsUrls,
+        /* verifiesMembers= */ false);
   }
 
   /** Returns why the port must not open; empty if it may. */

@@ -3,6 +3,7 @@ package io.cornerstone.server.boot;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.TlsConfig;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The part of the configuration that decides the messages of a start, and is no API. {@link
@@ -18,8 +19,7 @@ public interface ConfigAccess {
   boolean hasEmptyCaList(TlsConfig tls);
 
   /** Returns empty if the settings come from Java calls. */
-  Optional<SettingNames> settingNames(TlsConfig tls);
+  Optional<UnaryOperator<String>> settingNames(TlsConfig tls);
 
-  /** For the program, whose users know flags, variables or keys. */
-  TlsConfig withSettingNames(TlsConfig tls, SettingNames names);
+  TlsConfig withSettingNames(TlsConfig tls, UnaryOperator<String> names);
 }

@@ -1,7 +1,11 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.env.Invariant.InvariantViolation;
+import io.cornerstone.server.env.RefusedStartException;
+import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.membership.MemberRemovedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -16,6 +20,19 @@ final class Failures {
     return new ServerStartException(reason(cause), cause);
   }
 
+  /** Lets a refusal name the settings in the form of this configuration. */
+  static IOException inUserForm(IOException cause, ServerConfig config) {
+    return cause instanceof RefusedStartException refusal ? refusal.in(UserForm.of(config)) : cause;
+  }
+
+  static void logStop(ServerLog log, String name, Throwable cause) {
+    if (cause instanceof MemberRemovedException) {
+      log.warnUnlessManaged("member stops: name={} reason={}", name, cause.getMessage());
+    } else {
+      log.error("member stops: name={} reason={}", name, reason(cause), cause);
+    }
+  }
+
   /** Describes a failure in one line, without the wrappers that add no information. */
   static String reason(Throwable failure) {
     final Throwable cause =
@@ -23,7 +40,9 @@ final class Failures {
             ? failure.getCause()
             : failure;
     final boolean isPlain =
-        cause.getClass() == IOException.class || cause instanceof InvariantViolation;
+        cause.getClass() == IOException.class
+            || cause instanceof RefusedStartException
+            || cause instanceof InvariantViolation;
     return isPlain && cause.getMessage() != null ? cause.getMessage() : cause.toString();
   }
 }

@@ -216,7 +216,7 @@ final class InstancePlan {
     final boolean checksClients =
         hasCertificate && (clients.hasCa() || config.clientTls().requiresCertificate());
     if (checksPeers() && !checksClients) {
-      final SettingNames names = clients.names();
+      final PortNames names = clients.names();
       throw new ServerStartException(
           ("the instance has peer certificates, but the client port that it would choose admits"
                   + " everybody: set %s and %s, or choose the port with %s")

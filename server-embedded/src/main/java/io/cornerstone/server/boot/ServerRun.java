@@ -349,11 +349,7 @@ public final class ServerRun {
   }
 
   private void logFailure(Throwable cause) {
-    if (cause instanceof MemberRemovedException) {
-      log.warnUnlessManaged("member stops: name={} reason={}", config.name(), cause.getMessage());
-    } else {
-      log.error("member stops: name={} reason={}", config.name(), Failures.reason(cause), cause);
-    }
+    Failures.logStop(log, config.name(), cause);
     isFailureLogged = true;
   }
 
@@ -450,9 +446,9 @@ public final class ServerRun {
               null,
               config.cluster().forcesNewCluster()),
           this::connect,
-          this::failed);
+          cause -> failed(cause instanceof IOException e ? Failures.inUserForm(e, config) : cause));
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new UncheckedIOException(Failures.inUserForm(e, config));
     }
   }
 

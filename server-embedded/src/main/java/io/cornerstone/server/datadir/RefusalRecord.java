@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.DiskFile;
+import io.cornerstone.server.env.RefusedStartException;
+import io.cornerstone.server.env.SettingNames;
 import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -38,7 +40,7 @@ public final class RefusalRecord {
   }
 
   /** Records a refusal durably, and returns it with a message that also names the file. */
-  public IOException add(RefusedIdException refusal) {
+  public RefusedStartException add(RefusedIdException refusal) {
     try {
       final List<Wal.Metadata> all = read();
       final Wal.Metadata id = new Wal.Metadata(refusal.clusterId(), refusal.memberId());
@@ -47,11 +49,12 @@ public final class RefusalRecord {
         write(all);
       }
       disk.syncDirectory(folder); // Also for a known id: a killed process may not have synced.
-      return new IOException(refusal.getMessage() + ". " + wayOut());
+      return new RefusedStartException(names -> refusal.message(names) + ". " + wayOut());
     } catch (IOException e) {
-      return new IOException(
-          "%s. The refusal could not be recorded, so stop restarting this member: %s"
-              .formatted(refusal.getMessage(), e.getMessage()));
+      return new RefusedStartException(
+          names ->
+              "%s. The refusal could not be recorded, so stop restarting this member: %s"
+                  .formatted(refusal.message(names), e.getMessage()));
     }
   }
 
@@ -68,17 +71,22 @@ public final class RefusalRecord {
     Collections.reverse(ids); // The latest id is the one to remove.
     for (Wal.Metadata refused : ids) {
       if (refused.memberId() == self || (isFounder && refused.clusterId() == initial.id())) {
-        throw new IOException(
-            ("member %x has already been bootstrapped, and its data is gone: its peers refused it"
-                    + " at an earlier start. To replace it, run \"cornerstone ctl member remove"
-                    + " %1$x\" and \"cornerstone ctl member add\" at another member unless you have"
-                    + " done so, and start it with --initial-cluster-state=existing"
-                    + " (in Java, withJoinsExisting). If the others"
-                    + " have lost their majority for good, first start one of them with"
-                    + " --force-new-cluster (in Java, withForcesNewCluster). %s")
-                .formatted(refused.memberId(), wayOut()));
+        throw new RefusedStartException(names -> refusedEarlier(refused.memberId(), names));
       }
     }
+  }
+
+  private String refusedEarlier(long id, SettingNames names) {
+    return ("member %x has already been bootstrapped, and its data is gone: its peers refused it"
+            + " at an earlier start. To replace it, run \"cornerstone ctl member remove"
+            + " %1$x\" and \"cornerstone ctl member add\" at another member unless you have"
+            + " done so, and start it with %s. If the others have lost their majority for good,"
+            + " first start one of them with %s. %s")
+        .formatted(
+            id,
+            names.of("initial-cluster-state=existing"),
+            names.of("force-new-cluster"),
+            wayOut());
   }
 
   boolean exists() throws IOException {

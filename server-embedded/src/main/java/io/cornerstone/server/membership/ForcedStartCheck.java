@@ -1,6 +1,7 @@
 package io.cornerstone.server.membership;
 
 import io.cornerstone.protocol.Member;
+import io.cornerstone.server.env.RefusedStartException;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import java.io.IOException;
 import java.net.URI;
@@ -34,15 +35,16 @@ public final class ForcedStartCheck {
             .toList();
     final int quorum = (1 + otherVoters.size()) / 2 + 1;
     if (!running.isEmpty() && 1 + running.size() >= quorum) {
-      throw new IOException(
-          ("a new cluster is not forced, because these voters still run and make a quorum with this"
-                  + " member: %s. To rejoin them, start without --force-new-cluster (in Java,"
-                  + " forceNewCluster or withForcesNewCluster). To give them up, stop them first."
-                  + " To make a copy of the cluster, restore a snapshot")
-              .formatted(
-                  running.stream()
-                      .map(voter -> (voter.getName() + " " + PeerUrls.withoutLogins(voter)).strip())
-                      .collect(Collectors.joining(", "))));
+      final String voters =
+          running.stream()
+              .map(voter -> (voter.getName() + " " + PeerUrls.withoutLogins(voter)).strip())
+              .collect(Collectors.joining(", "));
+      throw new RefusedStartException(
+          names ->
+              ("a new cluster is not forced, because these voters still run and make a quorum with"
+                      + " this member: %s. To rejoin them, start without %s. To give them up, stop"
+                      + " them first. To make a copy of the cluster, restore a snapshot")
+                  .formatted(voters, names.of("force-new-cluster")));
     }
   }
 }

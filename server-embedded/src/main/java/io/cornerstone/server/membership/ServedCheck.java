@@ -3,6 +3,8 @@ package io.cornerstone.server.membership;
 import io.cornerstone.protocol.Member;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.RefusedIdException;
+import io.cornerstone.server.env.RefusedStartException;
+import io.cornerstone.server.env.SettingNames;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import java.io.IOException;
 import java.util.Collections;
@@ -44,11 +46,11 @@ public final class ServedCheck {
     try {
       checkFounder(restored, answers);
     } catch (RefusedIdException e) {
-      throw new IOException(
-          "a restored member cannot enter a running cluster. To restore the cluster, stop and"
-              + " restore all its members. Otherwise, "
-              + e.getMessage(),
-          e);
+      throw new RefusedStartException(
+          names ->
+              "a restored member cannot enter a running cluster. To restore the cluster, stop and"
+                  + " restore all its members. Otherwise, "
+                  + e.message(names));
     }
   }
 
@@ -80,11 +82,12 @@ public final class ServedCheck {
     return new RefusedIdException(
         clusterId,
         member.getID(),
-        ("member %x has already been bootstrapped, and its data is gone. To replace it, run"
-                + " \"cornerstone ctl member remove %1$x\" and %s. If the others have lost their"
-                + " majority for good, first start one of them with --force-new-cluster"
-                + " (in Java, withForcesNewCluster)")
-            .formatted(member.getID(), addition(name, member)));
+        names ->
+            ("member %x has already been bootstrapped, and its data is gone. To replace it, run"
+                    + " \"cornerstone ctl member remove %1$x\" and %s. If the others have lost their"
+                    + " majority for good, first start one of them with %s")
+                .formatted(
+                    member.getID(), addition(name, member, names), names.of("force-new-cluster")));
   }
 
   private static RefusedIdException removed(Member self, ClusterIntroduction cluster) {
@@ -96,21 +99,22 @@ public final class ServedCheck {
             : new RefusedIdException(
                 cluster.clusterId(),
                 self.getID(),
-                fact
-                    + " and added again: start it with an empty data directory and"
-                    + " --initial-cluster-state=existing (in Java, withJoinsExisting)");
+                names -> fact + " and added again: " + startAsAdded(names));
       }
     }
     return new RefusedIdException(
         cluster.clusterId(),
         self.getID(),
-        fact + ". To add it again, run " + addition(self.getName(), self));
+        names -> fact + ". To add it again, run " + addition(self.getName(), self, names));
   }
 
-  private static String addition(String name, Member member) {
-    return ("\"cornerstone ctl member add %s --peer-urls=%s\" at another member, and start it"
-            + " with an empty data directory and --initial-cluster-state=existing"
-            + " (in Java, withJoinsExisting)")
-        .formatted(name, PeerUrls.withoutLogins(member));
+  private static String addition(String name, Member member, SettingNames names) {
+    return "\"cornerstone ctl member add %s --peer-urls=%s\" at another member, and %s"
+        .formatted(name, PeerUrls.withoutLogins(member), startAsAdded(names));
+  }
+
+  private static String startAsAdded(SettingNames names) {
+    return "start it with an empty data directory and "
+        + names.of("initial-cluster-state=existing");
   }
 }

@@ -96,7 +96,7 @@ class RefusalRecordTest {
     try (DataDirectory directory = DataDirectory.lock(disk, DATA, FileSizes.DEFAULT)) {
       return directory
           .refusals()
-          .add(new RefusedIdException(FOUNDER.id(), id, "refused by a peer"));
+          .add(new RefusedIdException(FOUNDER.id(), id, names -> "refused by a peer"));
     }
   }
 

@@ -1,23 +1,28 @@
 package io.cornerstone.spring.internal;
 
 import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.MissingSettingException;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.MaintenanceConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
+import io.cornerstone.server.boot.UserForm;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Starts the member that the properties describe. Needs the server's jar. */
 final class EmbeddedStart {
   private static final Log LOG = Log.of(EmbeddedStart.class);
+
+  /** The settings that the server demands, and whose properties have the names of their flags. */
+  private static final Set<String> PROPERTIES =
+      Set.of("cluster-name", "data-dir", "restore-snapshot");
 
   private EmbeddedStart() {}
 
@@ -28,19 +33,24 @@ final class EmbeddedStart {
     try {
       return settings.join() == null
           ? SingleMember.start(server(settings))
-          : new JoiningMember(join(settings, settings.join()), server(settings));
+          : new JoiningMember(join(settings, settings.join()), named(server(settings)));
     } catch (ServerStartException e) {
-      if (e.getCause() instanceof MissingSettingException missing) {
-        throw new SetupException(
-            "The embedded member cannot start: "
-                + missing.message(name -> "cornerstone.embedded." + name),
-            "Add what is missing to the properties of all instances.");
-      }
       throw new SetupException(
           "The embedded member cannot start: " + e.getMessage(),
           "Check the properties cornerstone.embedded.*.",
           e);
     }
+  }
+
+  /** Lets the server's messages name properties instead of Java calls. */
+  private static ServerConfig named(ServerConfig config) {
+    return config.withClientTls(
+        UserForm.set(
+            config.clientTls(),
+            flag ->
+                PROPERTIES.contains(flag)
+                    ? "cornerstone.embedded." + flag
+                    : UserForm.of(config).of(flag)));
   }
 
   private static SetupException needsJoin(String name) {

@@ -240,7 +240,7 @@ public final class ProxyFlags {
     given.put(
         TlsFlags.CIPHER_SUITES.name(),
         new FlagValues.Given(values.get(SUITES), values.source(SUITES)));
-    return TlsSettings.proxyClients(new FlagValues(given, List.of(), false), LISTEN_ADDR);
+    return TlsSettings.proxyClients(new FlagValues(given, List.of(), false));
   }
 
   private static TlsFiles memberTls(FlagValues values) {
