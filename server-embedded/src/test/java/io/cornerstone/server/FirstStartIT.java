@@ -125,7 +125,8 @@ class FirstStartIT {
     assertStops(wiped, "has already been bootstrapped", "ctl member remove", "delete the file");
     assertStops(wiped, FORCE);
     assertThat(log.toString(StandardCharsets.UTF_8))
-        .containsPattern("member stops: name=m1 reason=member \\w+ has already .*" + FORCE);
+        .containsPattern("member stops: name=m1 reason=member \\w+ has already .*" + FORCE)
+        .doesNotContain("FounderCheck.answered"); // A stack trace would have it.
     try (Stream<Path> files = Files.list(root.resolve("m1/member"))) {
       assertThat(files.map(file -> file.getFileName().toString()))
           .containsExactlyInAnyOrder("lock", "refused");

@@ -25,9 +25,12 @@ final class Failures {
     return cause instanceof RefusedStartException refusal ? refusal.in(UserForm.of(config)) : cause;
   }
 
+  /** Logs a stack trace only for a failure that the message does not explain. */
   static void logStop(ServerLog log, String name, Throwable cause) {
     if (cause instanceof MemberRemovedException) {
       log.warnUnlessManaged("member stops: name={} reason={}", name, cause.getMessage());
+    } else if (cause instanceof RefusedStartException) {
+      log.error("member stops: name={} reason={}", name, cause.getMessage());
     } else {
       log.error("member stops: name={} reason={}", name, reason(cause), cause);
     }
