@@ -32,6 +32,18 @@ class ClusterSimulationTest {
     assertThat(result.watched()).isGreaterThan(100);
   }
 
+  static List<Long> lostDiskSeeds() {
+    return SimSeeds.chosenOr(2, 20);
+  }
+
+  @ParameterizedTest
+  @MethodSource("lostDiskSeeds")
+  void thatAlsoHoldsIfAFounderLosesItsDisk(long seed) {
+    final SimRun.Result result = SimRun.runWithLostDisk(seed, FAULT_SECONDS);
+    assertThat(result.faults()).containsEntry(Nemesis.Fault.LOST_DISK, 1L);
+    assertThat(result.writes()).isGreaterThan(100);
+  }
+
   @Test
   void aSeedReplaysTheSameRun() {
     final long seed = TestSeeds.toRepeat(3);

@@ -8,6 +8,7 @@ import io.cornerstone.testkit.simulation.internal.env.SimFaults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,8 +40,13 @@ final class Nemesis {
     FULL_DISK,
     CLOCK_JUMP,
     FLIPPED_BIT,
-    FLIPPED_BIT_IN_USE
+    FLIPPED_BIT_IN_USE,
+    LOST_DISK
   }
+
+  /** A {@link LostDisk} has its own time. */
+  private static final List<Fault> AT_RANDOM =
+      List.copyOf(EnumSet.complementOf(EnumSet.of(Fault.LOST_DISK)));
 
   private static final long STEP_NANOS_MAX = SimWorld.SECOND;
   private static final long HANG_NANOS_MAX = 10 * SimWorld.SECOND;
@@ -53,6 +59,7 @@ final class Nemesis {
   private final SimWorld world;
   private final RandomGenerator random;
   private final Map<Fault, Long> counts = new EnumMap<>(Fault.class);
+  private @Nullable LostDisk lostDisk;
   private boolean isOver;
 
   Nemesis(SimWorld world) {
@@ -62,6 +69,11 @@ final class Nemesis {
 
   void start() {
     world.events().after(random.nextLong(STEP_NANOS_MAX), this::step);
+  }
+
+  /** Adds this fault to the others. */
+  void plan(LostDisk loss) {
+    lostDisk = loss;
   }
 
   void stop() {
@@ -80,14 +92,17 @@ final class Nemesis {
         world.present().stream().filter(member -> member.life() == null).toList();
     final Fault fault =
         down.isEmpty() || random.nextInt(3) > 0
-            ? Fault.values()[random.nextInt(Fault.values().length)]
+            ? AT_RANDOM.get(random.nextInt(AT_RANDOM.size()))
             : Fault.RESTART;
-    counts.merge(fault, 1L, Long::sum);
     inflict(fault, world.anyMember(), world.anyMember());
+    if (lostDisk != null && lostDisk.isDue()) {
+      inflict(Fault.LOST_DISK, lostDisk.member(), lostDisk.member());
+    }
     start();
   }
 
   private void inflict(Fault fault, SimMember member, SimMember other) {
+    counts.merge(fault, 1L, Long::sum);
     switch (fault) {
       case POWER_LOSS -> member.crash(true);
       case POWER_LOSS_OF_ALL -> world.members().forEach(each -> each.crash(true));
@@ -119,6 +134,7 @@ final class Nemesis {
       case CLOCK_JUMP -> jump(member);
       case FLIPPED_BIT -> flipBit(member);
       case FLIPPED_BIT_IN_USE -> damage(member);
+      case LOST_DISK -> member.wipe();
     }
   }
 

@@ -49,6 +49,36 @@ final class Operator {
     startJoiners();
   }
 
+  /** Like {@link #start}, but first replaces this member, once its peers have refused it. */
+  void startByReplacing(SimMember lost) {
+    removeWhenRefused(
+        lost,
+        world.oracles().members().stream()
+            .filter(one -> one.getID() == lost.id())
+            .findFirst()
+            .orElseThrow()
+            .getPeerURLsList());
+    startJoiners();
+  }
+
+  /** Goes on after {@link #stop}, since the cluster is not whole before. */
+  private void removeWhenRefused(SimMember lost, List<String> peerUrls) {
+    final boolean isRemoved = world.oracles().isRemoved(lost.id());
+    final SimMember at = world.anyRunning();
+    if (at != null && lost.isRefused()) {
+      final MembershipApi changes = Objects.requireNonNull(at.life()).member().membership();
+      if (isRemoved) {
+        if (!isOver) {
+          add(changes, Change.REPLACE, peerUrls);
+        }
+        return;
+      }
+      world.trace("removal of %s at %s", lost.name(), at.name());
+      var unused = changes.remove(lost.id(), Identity.NONE);
+    }
+    world.events().after(random.nextLong(JOIN_NANOS_MAX), () -> removeWhenRefused(lost, peerUrls));
+  }
+
   /** Stops further changes. Members that were already added still start and join. */
   void stop() {
     isOver = true;

@@ -3,6 +3,7 @@ package io.cornerstone.server.sim;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.env.MemoryBudget;
+import io.cornerstone.server.env.RefusedStartException;
 import io.cornerstone.server.member.MemberLimits;
 import io.cornerstone.server.member.MemberOptions;
 import io.cornerstone.server.member.MemberProbe;
@@ -70,6 +71,7 @@ final class SimMember {
   private boolean isRetired;
   private boolean isTampered;
   private boolean hasLostDisk;
+  private boolean isRefused;
   private @Nullable Runnable repair;
   private @Nullable Throwable lastFailure;
 
@@ -193,6 +195,11 @@ final class SimMember {
     return hasLostDisk;
   }
 
+  /** Whether its peers have refused it for its lost disk. */
+  boolean isRefused() {
+    return isRefused;
+  }
+
   /** Starts a founder on an empty disk, unless the answers of its peers forbid that. */
   void startEmpty(List<ClusterIntroduction> answers) {
     try {
@@ -238,8 +245,16 @@ final class SimMember {
       }
       member.start();
     } catch (IOException e) {
-      throw world.failure(name + " cannot start from its disk", e);
+      if (!isRefusal(e)) {
+        throw world.failure(name + " cannot start from its disk", e);
+      }
+      isRefused = true;
+      scheduler.close();
     }
+  }
+
+  private boolean isRefusal(Throwable cause) {
+    return hasLostDisk && cause instanceof RefusedStartException;
   }
 
   /**
@@ -302,7 +317,9 @@ final class SimMember {
     if (hasFailed || cause instanceof SimScheduler.ProcessEndedException) {
       return; // Reported by another thread of the same process.
     }
-    final boolean isExpected = mayFail || cause instanceof MemberRemovedException;
+    isRefused |= isRefusal(cause);
+    final boolean isExpected =
+        mayFail || isRefusal(cause) || cause instanceof MemberRemovedException;
     if (!isExpected || life == null || life.number() != number) {
       throw world.failure(name + " failed", cause);
     }

@@ -45,9 +45,18 @@ final class SimRun {
 
   /** Runs a seed. @throws SimFailure if a check fails */
   static Result run(long seed, long faultSeconds) {
+    return run(seed, faultSeconds, /* losesDisk= */ false);
+  }
+
+  /** Like {@link #run(long, long)}, with a {@link LostDisk} in the first half of the faults. */
+  static Result runWithLostDisk(long seed, long faultSeconds) {
+    return run(seed, faultSeconds, /* losesDisk= */ true);
+  }
+
+  private static Result run(long seed, long faultSeconds, boolean losesDisk) {
     final SimRun run = new SimRun(seed, seed % 4 == 0 ? 5 : 3);
     try {
-      return run.run(faultSeconds);
+      return run.play(faultSeconds, losesDisk);
     } catch (SimFailure e) {
       throw e;
     } catch (RuntimeException | Error e) {
@@ -55,13 +64,19 @@ final class SimRun {
     }
   }
 
-  private Result run(long faultSeconds) {
+  private Result play(long faultSeconds, boolean losesDisk) {
     world.members().forEach(SimMember::start);
     workload.start();
     new BoundsOracle(world).start();
     new MinorityHangs(world).run();
     nemesis.start();
-    operator.start();
+    if (losesDisk) {
+      final LostDisk loss = new LostDisk(world, faultSeconds * SimWorld.SECOND / 2);
+      nemesis.plan(loss);
+      operator.startByReplacing(loss.member());
+    } else {
+      operator.start();
+    }
     world.run(faultSeconds * SimWorld.SECOND);
     nemesis.stop();
     operator.stop();
@@ -123,6 +138,7 @@ final class SimRun {
             life == null || knowsNobody(life), "%s was removed but does not stop", member.name());
         continue;
       }
+      world.check(!member.hasLostDisk(), "%s has lost its disk, and is a member", member.name());
       world.check(
           life != null && life.member().currentRevision() == world.ledger().last(),
           "%s is not at revision %d",
