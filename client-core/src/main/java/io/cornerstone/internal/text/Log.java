@@ -1,5 +1,6 @@
 package io.cornerstone.internal.text;
 
+import java.util.Arrays;
 import org.jspecify.annotations.NullUnmarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,6 +17,7 @@ import org.slf4j.spi.LocationAwareLogger;
 public final class Log {
   private final Logger logger;
   private final String boundary;
+  private final boolean takesArguments;
 
   /**
    * @param boundary the class whose caller a provider reports as the source of a line
@@ -23,6 +25,9 @@ public final class Log {
   public Log(Logger logger, Class<?> boundary) {
     this.logger = logger;
     this.boundary = boundary.getName();
+    String provider = logger.getClass().getName();
+    this.takesArguments =
+        provider.startsWith("ch.qos.logback.") || provider.startsWith("org.apache.logging.slf4j.");
   }
 
   /** Returns the logger with the name of a class. */
@@ -65,9 +70,24 @@ public final class Log {
     if (!(logger instanceof LocationAwareLogger located)) {
       return false;
     }
-    // Some providers ignore arguments in this call.
-    FormattingTuple line = MessageFormatter.arrayFormat(pattern, arguments);
-    located.log(null, boundary, level, Printable.of(line.getMessage()), null, line.getThrowable());
+    if (takesArguments) {
+      // Filters, JSON layouts and error trackers tell lines apart by their pattern.
+      int last = arguments.length - 1;
+      Throwable failure = last >= 0 && arguments[last] instanceof Throwable thrown ? thrown : null;
+      Object[] values = Arrays.copyOf(escaped(arguments), failure == null ? last + 1 : last);
+      located.log(
+          null,
+          boundary,
+          level,
+          Printable.of(pattern),
+          values.length == 0 ? null : values,
+          failure);
+    } else {
+      // Some providers, such as that of SLF4J 1.7 for the JDK, ignore arguments in this call.
+      FormattingTuple line = MessageFormatter.arrayFormat(pattern, arguments);
+      located.log(
+          null, boundary, level, Printable.of(line.getMessage()), null, line.getThrowable());
+    }
     return true;
   }
 
