@@ -2,6 +2,7 @@ package io.cornerstone.recipes.sync;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.internal.text.Printable;
 
 /** The decimal text in a key. Its failures name the key, since any client may have written it. */
 record StoredNumber(String key) implements Codec<Long> {
@@ -16,7 +17,8 @@ record StoredNumber(String key) implements Codec<Long> {
       return DECIMAL.decode(stored);
     } catch (NumberFormatException cause) {
       NumberFormatException named =
-          new NumberFormatException("the value of " + key + " is not a number of 64 bits");
+          new NumberFormatException(
+              "the value of " + Printable.of(key) + " is not a number of 64 bits");
       named.initCause(cause);
       throw named;
     }

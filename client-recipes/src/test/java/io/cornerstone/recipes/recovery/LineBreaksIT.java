@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,6 +36,25 @@ class LineBreaksIT {
         assertEscapes(() -> first.lock(NAME).asLock().unlock());
         assertThatThrownBy(() -> Schedule.cron("a\u001bb", ZoneOffset.UTC))
             .hasMessageContaining("a\\u001bb");
+
+        client.kv().put(NAME + "-number", "many").join();
+        assertEscapes(() -> first.counter(NAME + "-number").get());
+      }
+    }
+  }
+
+  /** The usual layouts of a log have the name of the thread in each line. */
+  @Test
+  void theNameOfAThreadThatRunsWorkIsEscaped() throws Exception {
+    try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT)) {
+      server.ready().join();
+      try (Coordinator coordinator = Coordinator.connect(server.clientUrls().get(0).toString())) {
+        CompletableFuture<String> thread = new CompletableFuture<>();
+        var queue = coordinator.queue(NAME, Codec.UTF8);
+        var unused = queue.onItem(1, item -> thread.complete(Thread.currentThread().getName()));
+        queue.put("item");
+
+        assertThat(thread.get()).isEqualTo("cornerstone-queue-a\\nFORGED");
       }
     }
   }

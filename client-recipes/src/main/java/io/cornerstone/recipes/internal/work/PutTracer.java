@@ -2,6 +2,7 @@ package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.WorkInterceptor;
 import io.cornerstone.recipes.internal.layout.TraceParent;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -59,6 +60,8 @@ public final class PutTracer {
   private static TraceParent parse(String text) {
     return TraceParent.parse(text)
         .orElseThrow(
-            () -> new IllegalArgumentException("not a traceparent of version 00: " + text));
+            () ->
+                new IllegalArgumentException(
+                    "not a traceparent of version 00: " + Printable.of(text)));
   }
 }

@@ -310,7 +310,8 @@ public final class Task {
     private final Code code;
     private final Execution stops = requireNonNull(activity).beginRun();
     private final Thread thread = Thread.currentThread();
-    private volatile LogContext context = LogContext.ofThisThread().with(LOG_KEY, id.toString());
+    private volatile LogContext context =
+        LogContext.ofThisThread().with(LOG_KEY, Printable.of(id.toString()));
     private @Nullable Throwable thrown;
     private boolean hasProceeded;
     private volatile boolean isOver;

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.work;
 
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 
 /**
@@ -49,8 +50,10 @@ public record WorkId(Kind kind, String name, String part, int attempt, String it
     return new WorkId(Kind.QUEUE, queue, "", attempt, itemId);
   }
 
+  /** It is escaped, since logs print it. */
   String threadName() {
-    return "cornerstone-" + kind.label + "-" + name + (part.isEmpty() ? "" : "-" + part);
+    return Printable.of(
+        "cornerstone-" + kind.label + "-" + name + (part.isEmpty() ? "" : "-" + part));
   }
 
   @Override
