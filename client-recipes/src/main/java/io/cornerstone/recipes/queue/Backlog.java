@@ -250,14 +250,14 @@ final class Backlog {
   }
 
   /** What a consumer waits for if there is no free item, or if it yields them all. */
-  EmptyRead empty(DelayedFront.Items delayed) {
+  EmptyRead empty(DelayedFront.Items delayed, long sweepMillis) {
     return new EmptyRead(
-        revision, delayed.keys(), delayed.hasMore(), heldBack, candidates().size());
+        revision, delayed.keys(), delayed.hasMore(), sweepMillis, heldBack, candidates().size());
   }
 
   /** The result for a consumer that can take nothing, even when a delayed item becomes due. */
   EmptyRead emptyUntilWoken() {
-    return new EmptyRead(revision, List.of(), false, heldBack, 0);
+    return new EmptyRead(revision, List.of(), false, EmptyRead.NEVER, heldBack, 0);
   }
 
   /** Returns where the next read begins and ends, for a consumer that needs {@code count} items. */

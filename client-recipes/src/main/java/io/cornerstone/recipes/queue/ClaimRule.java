@@ -16,11 +16,12 @@ import java.util.List;
  * the read has shown                                        next
  * that its cursor may hide a free item                      Read, from the start
  * a first item that a consumer in order must leave for now  Wait, until it is woken
- * items to bury or to make ready                            Read, after these moves
+ * items to bury, or due ones (once, while others are free)  Read, after these moves
  * too few items, in a range that has an end                 Read, further on
  * items that are not left to the consumers ahead            Claim
  * no item, in a part of the queue                           Read, further on
- * no item for this consumer, in the whole queue             Wait
+ * no item from the floor on, and a caller would give up     Sweep, unless that is done
+ * no item for this consumer                                 Wait
  * </pre>
  */
 final class ClaimRule {
@@ -35,6 +36,9 @@ final class ClaimRule {
    * @param leavesBacklog whether there is also an item for each consumer at the front of the line
    */
   record Claim(List<KeyValue> candidates, boolean leavesBacklog) implements Next {}
+
+  /** Read again, and also look below the floor. */
+  record Sweep() implements Next {}
 
   /** End the attempt without an item. */
   record Wait(EmptyRead read) implements Next {}
@@ -53,7 +57,11 @@ final class ClaimRule {
     this.count = count;
   }
 
-  Next after(Backlog backlog, DelayedFront.Items delayed, long nowMillis) {
+  /**
+   * @param sweepMillis when to look below the floor; {@link EmptyRead#NEVER} if no item can be
+   *     there
+   */
+  Next after(Backlog backlog, DelayedFront.Items delayed, long sweepMillis, long nowMillis) {
     if (!backlog.isReliable()) {
       return new Read(List.of());
     }
@@ -73,6 +81,10 @@ final class ClaimRule {
     if (!candidates.isEmpty() && (isPartial || !demand.yields(candidates))) {
       return new Claim(candidates, backlog.available(nowMillis) - count >= LineView.FRONT);
     }
-    return isPartial ? new Read(List.of()) : new Wait(backlog.empty(delayed));
+    if (isPartial) {
+      return new Read(List.of());
+    }
+    boolean mustSweep = demand.isLastTry() && sweepMillis != EmptyRead.NEVER;
+    return mustSweep ? new Sweep() : new Wait(backlog.empty(delayed, sweepMillis));
   }
 }

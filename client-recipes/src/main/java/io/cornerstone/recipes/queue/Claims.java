@@ -28,6 +28,7 @@ import io.cornerstone.recipes.queue.internal.scan.Cursor;
 import io.cornerstone.recipes.queue.internal.scan.DelayedFront;
 import io.cornerstone.recipes.queue.internal.scan.ItemStateChange;
 import io.cornerstone.recipes.queue.internal.scan.ScanStart;
+import io.cornerstone.recipes.queue.internal.scan.SkippedRangeCheck;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
@@ -77,6 +78,7 @@ final class Claims<T> {
   private final SerialExecutor owner;
   private final FleetSize fleet;
   private final ScanStart floor;
+  private final SkippedRangeCheck sweeps;
   private final DelayedFront delayed;
   private final Suspects suspects;
   private final LocalRuns runs;
@@ -110,6 +112,7 @@ final class Claims<T> {
     this.owner = owner;
     this.fleet = fleet;
     this.floor = new ScanStart(layout);
+    this.sweeps = new SkippedRangeCheck(client, layout, owner, fleet::isLarge, onMissed);
     this.suspects = Suspects.of(sessions);
     this.runs = LocalRuns.of(sessions);
     this.wakeUp = () -> owner.execute(onMissed);
@@ -133,6 +136,7 @@ final class Claims<T> {
 
   /** Ends the watchers, and deletes the key of this consumer. No attempt may be under way. */
   CompletableFuture<Void> close() {
+    sweeps.close();
     delayed.close();
     return removeFence();
   }
@@ -155,6 +159,7 @@ final class Claims<T> {
     private final Suspects.Seats seats = suspects.new Seats();
     private final long startNanos;
     private final ClaimRule rule;
+    private boolean mustSweep;
     private boolean leavesBacklog;
 
     /** All candidates of the claim, also those that do not fit into its chain. */
@@ -217,8 +222,13 @@ final class Claims<T> {
       if (later != null) {
         first.add(later.op());
       }
-      List<Op> check = floor.check();
-      Txn txn = client.txn().then(first).then(cursor.reads(layout, wanted)).then(check);
+      Bytes sweepUntil = floor.isWrong() ? layout.allReady().key() : floor.key();
+      Txn txn =
+          client
+              .txn()
+              .then(first)
+              .then(cursor.reads(layout, wanted))
+              .then(sweeps.reads(sweepUntil, now, mustSweep));
       await(
           Retry.untilAnswered(client, txn::commit, this::isOver),
           answer -> {
@@ -228,11 +238,7 @@ final class Claims<T> {
               delayed.update(later, found, answer.revision());
               due = found.kvs();
             }
-            Optional<GetResult> below =
-                check.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(answer.get(answer.results().size() - 1));
-            if (floor.update(answer.get(writes.size()).first(), below)) {
+            if (floor.update(answer.get(writes.size()).first(), sweeps.hasFound(answer, now))) {
               onRead(new Backlog(spec, cursor, answer, first.size(), due, this::mustWait));
             } else {
               cursor = Cursor.start(floor.key());
@@ -263,9 +269,13 @@ final class Claims<T> {
         backlog.foreignKey().ifPresent(this::warnOfForeignKey);
       }
       cursor = backlog.next(count).above(floor.key());
-      ClaimRule.Next next = rule.after(backlog, delayed.items(), spec.clock().millis());
+      ClaimRule.Next next =
+          rule.after(backlog, delayed.items(), sweeps.nextMillis(), spec.clock().millis());
       if (next instanceof ClaimRule.Read read) {
         read(moveLimit.cut(read.moves()));
+      } else if (next instanceof ClaimRule.Sweep) {
+        mustSweep = true;
+        read(List.of());
       } else if (next instanceof ClaimRule.Claim claim) {
         leavesBacklog = claim.leavesBacklog();
         withFence(own -> reserve(own, claim.candidates()));

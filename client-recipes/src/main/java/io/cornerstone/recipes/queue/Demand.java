@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * What the callers of a process want from one attempt of {@link Claims}.
  *
  * @param count the most items to take
+ * @param isLastTry whether a caller gives up if there is no item, so that none may be overlooked
  * @param worker null if the application takes the items itself, and so gets suspects like others
  * @param yieldsTo how many consumers have the first right to the free items
  */
-record Demand(int count, @Nullable WorkerTakes worker, int yieldsTo) {
+record Demand(int count, boolean isLastTry, @Nullable WorkerTakes worker, int yieldsTo) {
   /** Whether no item may be taken before an earlier one. */
   boolean keepsOrder() {
     return worker != null && worker.keepsOrder();

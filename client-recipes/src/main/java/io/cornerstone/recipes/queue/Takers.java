@@ -271,7 +271,7 @@ final class Takers<T> implements TakerLine.Listener {
     CompletableFuture<Void> attempt = new ParkingFuture<>();
     attempts.removeIf(CompletableFuture::isDone);
     attempts.add(attempt);
-    Demand demand = new Demand(count, anyWorker(), yieldsTo());
+    Demand demand = new Demand(count, !present.isEmpty(), anyWorker(), yieldsTo());
     claims.take(session, demand, result -> ended(session, present, result, attempt));
   }
 

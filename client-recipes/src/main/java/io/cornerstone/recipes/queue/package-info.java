@@ -9,7 +9,8 @@
  * 2. Takers takes for all callers of a process. Claims reads the front of the queue from its
  *    Cursor on, Backlog finds the free items, and ClaimRule decides what follows.
  *    DelayedFront and ScanStart keep deleted keys out of these reads.
- *    DelayedFront watches the range that it leaves out. ItemCounts does the same for counts.
+ *    DelayedFront and SkippedRangeCheck watch the ranges that are left out. ItemCounts does the
+ *    same for counts.
  *    Suspects leaves an item in the queue while it must not run beside another item whose process
  *    has died. The item's DeliveryCount shows such deaths. LocalRuns leaves one there while a
  *    handler from a lost session still runs it, and then reports that the process has survived.
@@ -17,7 +18,7 @@
  *    delivery to the session, so the items of a dead worker return.
  * 4. Without a free item, the consumer waits in the TakerLine. LinePlace brings it to the front,
  *    by the rules of LineView. There it watches the queue: Arrivals counts the free items, and
- *    TurnRule says when it acts. If FleetSize is large, the watcher of step 2 covers less, through
+ *    TurnRule says when it acts. If FleetSize is large, the watchers of step 2 cover less, through
  *    a NarrowingWatch.
  * 5. Worker runs the handler in its Lanes, with a TakenItem. DeliveryEnd then ends the delivery in
  *    one transaction, its Settlement: with the handler's writes, or as a GiveBack, which returns the

@@ -15,6 +15,7 @@ import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.internal.scan.Cursor;
 import io.cornerstone.recipes.queue.internal.scan.DelayedFront;
+import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -78,7 +79,8 @@ class ClaimRuleTest {
   }
 
   private static ClaimRule rule(boolean keepsOrder, int yieldsTo) {
-    return new ClaimRule(new Demand(2, new WorkerTakes(SPEC.attempts(), keepsOrder), yieldsTo), 2);
+    return new ClaimRule(
+        new Demand(2, false, new WorkerTakes(SPEC.attempts(), keepsOrder), yieldsTo), 2);
   }
 
   @ParameterizedTest
@@ -107,7 +109,17 @@ class ClaimRuleTest {
       int ahead,
       String expected) {
     Backlog backlog = backlog(free, first, due, read);
-    assertThat(text(rule(keepsOrder, ahead).after(backlog, NONE_DELAYED, NOW))).isEqualTo(expected);
+    assertThat(text(rule(keepsOrder, ahead).after(backlog, NONE_DELAYED, NOW, NOW)))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void aCallerGivesUpOnlyAfterALookBelowTheFloor() {
+    ClaimRule rule = new ClaimRule(new Demand(1, true, null, 0), 1);
+    Backlog empty = backlog(0, "usual", 0, "whole");
+    assertThat(rule.after(empty, NONE_DELAYED, NOW, NOW)).isInstanceOf(ClaimRule.Sweep.class);
+    assertThat(rule.after(empty, NONE_DELAYED, EmptyRead.NEVER, NOW))
+        .isInstanceOf(ClaimRule.Wait.class);
   }
 
   @Test
@@ -117,7 +129,9 @@ class ClaimRuleTest {
             Stream.of(2, 2, 0)
                 .map(
                     free ->
-                        text(rule.after(backlog(free, "usual", 1, "whole"), NONE_DELAYED, NOW))))
+                        text(
+                            rule.after(
+                                backlog(free, "usual", 1, "whole"), NONE_DELAYED, NOW, NOW))))
         .containsExactly("read after 1", "claim 2", "read after 1");
   }
 }

@@ -227,7 +227,7 @@ class ConsumerCostTest {
                     .sum());
           }
 
-          assertThat(walked).allMatch(keys -> keys <= 250);
+          assertThat(walked).as("all but a sweep").filteredOn(n -> n > 250).hasSizeLessThan(2);
         });
   }
 

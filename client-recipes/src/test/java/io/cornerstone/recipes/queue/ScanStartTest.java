@@ -3,14 +3,18 @@ package io.cornerstone.recipes.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.session.SessionKeeper;
+import io.cornerstone.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +30,7 @@ class ScanStartTest {
     for (int i = 0; i < 4; i++) {
       rig.await(rig.queue.ackAll(rig.await(rig.queue.takeBatch(32))));
     }
-    assertThat(rig.await(rig.queue.tryTake())).isEmpty();
+    assertThat(rig.await(rig.queue.tryTake())).as("a sweep has just been made").isEmpty();
     assertThat(rig.await(rig.client.kv().get(LAYOUT.floor())).kvs()).hasSize(1);
     rig.await(rig.queue.put("above"));
   }
@@ -45,9 +49,9 @@ class ScanStartTest {
     return item.payload();
   }
 
-  /** The data of 0.1.0 can have such an item, since its writers did not lower the floor. */
-  private static void putBelowTheFloor(QueueRig rig, int number) {
-    String id = ItemIds.id(5, 1, "w", number);
+  /** Stores an item without lowering the floor. */
+  private static void putBelowTheFloor(QueueRig rig) {
+    String id = ItemIds.id(5, 1, "w", 0);
     List<Op> item =
         List.of(
             Op.put(LAYOUT.body(id), Bytes.of("below")), Op.put(LAYOUT.ready(id), Bytes.of("0")));
@@ -77,6 +81,36 @@ class ScanStartTest {
 
           assertThat(takeAndAck(rig)).isEqualTo("dead");
         });
+  }
+
+  /** So do ctl and the console, whose names include the key prefix. */
+  @ParameterizedTest
+  @ValueSource(strings = {"app/", "shop/"})
+  void aLetterIsTakenAfterAReplayWithoutTheKeyPrefix(String prefix) {
+    Simulation.run(
+        1,
+        world -> {
+          var cluster = world.cluster(1);
+          Client client =
+              world.process("app").connect(cluster, ClientConfig.DEFAULT.withKeyPrefix(prefix));
+          WorkQueue<String> queue = lastTryQueue(client, "q");
+          world.await(queue.put("dead"));
+          world.await(world.await(queue.take()).nack());
+          Stream.generate(() -> queue.put("old")).limit(128).toList().forEach(world::await);
+          for (int i = 0; i < 4; i++) {
+            world.await(queue.ackAll(world.await(queue.takeBatch(32))));
+          }
+          assertThat(world.await(queue.tryTake())).isEmpty();
+
+          world.await(lastTryQueue(cluster.newClient(), prefix + "q").deadLetters().replayFirst(1));
+
+          assertThat(world.await(queue.tryTake()).map(Delivery::payload)).contains("dead");
+        });
+  }
+
+  private static WorkQueue<String> lastTryQueue(Client client, String name) {
+    SessionKeeper sessions = SessionKeeper.start(client, Duration.ofSeconds(60));
+    return new WorkQueue<>(sessions, name, Codec.UTF8, QueueOptions.DEFAULT.withDeliveriesMax(1));
   }
 
   @Test
@@ -109,24 +143,39 @@ class ScanStartTest {
         });
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {1, 40})
-  void aNewConsumerFindsAllItemsBelowTheFloor(int count) {
+  @Test
+  void aTryFindsAnItemBelowTheFloor() {
     withFloor(
         rig -> {
-          IntStream.range(0, count).forEach(number -> putBelowTheFloor(rig, number));
-          WorkQueue<String> started = rig.other();
+          putBelowTheFloor(rig);
 
-          for (int i = 0; i <= count; i++) {
-            Delivery<String> item = rig.await(started.tryTake()).orElseThrow();
-            assertThat(item.payload()).isEqualTo(i < count ? "below" : "above");
-            rig.await(item.ack());
+          assertThat(rig.drain()).containsExactlyInAnyOrder("above", "below");
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aWaitingConsumerFindsAnItemBelowTheFloor(boolean isPutFirst) {
+    withFloor(
+        rig -> {
+          takeAndAck(rig);
+          if (isPutFirst) {
+            putBelowTheFloor(rig);
           }
+          CompletableFuture<Delivery<String>> taking = rig.queue.take();
+          if (!isPutFirst) {
+            rig.settle();
+            putBelowTheFloor(rig);
+          }
+
+          rig.settle();
+
+          assertThat(taking).isCompletedWithValueMatching(item -> item.payload().equals("below"));
         });
   }
 
   @Test
-  void anIdleConsumerSendsNothing() {
+  void anIdleConsumerStopsSweeping() {
     withFloor(
         rig -> {
           takeAndAck(rig);

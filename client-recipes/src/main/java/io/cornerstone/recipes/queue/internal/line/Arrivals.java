@@ -53,6 +53,7 @@ final class Arrivals {
         read.hasMoreDelayed() && !delayed.isEmpty()
             ? QueueKeys.dueMillis(delayed.last())
             : EmptyRead.NEVER;
+    horizonMillis = Math.min(horizonMillis, read.sweepMillis());
   }
 
   /** Follows the items. The events must be those of whole revisions. */

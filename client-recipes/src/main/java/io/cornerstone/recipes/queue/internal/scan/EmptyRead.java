@@ -11,6 +11,8 @@ import java.util.Set;
  * @param revision at which that was so
  * @param delayed the keys of the first delayed items
  * @param hasMoreDelayed whether others follow them
+ * @param sweepMillis when to look for items below the {@link ScanStart}; {@link #NEVER} if the read
+ *     did
  * @param heldBack the free items that this consumer must leave to others
  * @param yielded how many further items it leaves to the consumers ahead of it
  */
@@ -18,6 +20,7 @@ public record EmptyRead(
     long revision,
     List<Bytes> delayed,
     boolean hasMoreDelayed,
+    long sweepMillis,
     Set<KeyValue> heldBack,
     int yielded) {
   /** A time that does not come. */

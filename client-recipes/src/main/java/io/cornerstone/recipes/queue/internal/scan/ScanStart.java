@@ -2,8 +2,6 @@ package io.cornerstone.recipes.queue.internal.scan;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
-import io.cornerstone.client.kv.GetOptions;
-import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
@@ -21,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * compacted. Pure; belongs to the executor of {@code Takers}.
  *
  * <p>Claims raise the floor, on the condition that nothing is below the new one. Each transaction
- * that creates a {@code ready} key lowers the floor to that key. Stored data can have items below
- * the floor all the same, so a consumer counts the keys there once, and deletes the floor if it
- * finds any.
+ * that creates a {@code ready} key lowers the floor to that key. A writer with another key prefix,
+ * such as {@code ctl}, may fail to, since the value of the floor lacks the prefix. So a consumer
+ * also has a {@link SkippedRangeCheck}, and deletes the floor if that finds keys.
  */
 public final class ScanStart {
   /** A consumer tries to raise the floor after it has taken this many items. */
@@ -35,8 +33,7 @@ public final class ScanStart {
 
   private Bytes key;
   private long modRevision; // 0 if the key of the floor does not exist.
-  private boolean isWrong; // The last read has counted keys below the floor.
-  private boolean isChecked; // A read has found no floor, or no key below it.
+  private boolean isWrong; // The last sweep has found keys.
 
   /** An item that was taken a while ago, so that those before it have probably ended. */
   private @Nullable Bytes target;
@@ -77,25 +74,17 @@ public final class ScanStart {
     return stored.map(KeyValue::value).filter(layout::isReadyKey).orElse(layout.allReady().key());
   }
 
-  /** The operation, if any, with which the next read counts the keys below the floor. */
-  public List<Op> check() {
-    Bytes bottom = layout.allReady().key();
-    return isChecked || isWrong || key.equals(bottom)
-        ? List.of()
-        : List.of(Op.get(KeyRange.between(bottom, key), GetOptions.DEFAULT.withCountOnly()));
+  /** Whether the next read deletes the floor. */
+  public boolean isWrong() {
+    return isWrong;
   }
 
-  /**
-   * Takes the floor that a read has returned; returns false if that read began too high.
-   *
-   * @param below the result of {@link #check}, if the read had it
-   */
-  public boolean update(Optional<KeyValue> stored, Optional<GetResult> below) {
+  /** Takes the floor that a read has returned; returns false if that read began too high. */
+  public boolean update(Optional<KeyValue> stored, boolean hasKeysBelow) {
     Bytes used = key;
-    isWrong = below.isPresent() && below.get().count() > 0;
+    isWrong = hasKeysBelow;
     modRevision = stored.map(KeyValue::modRevision).orElse(0L);
     key = keyOf(layout, stored);
-    isChecked |= !isWrong && (below.isPresent() || stored.isEmpty());
     return !isWrong && key.compareTo(used) >= 0;
   }
 
