@@ -185,7 +185,8 @@ public record TimerStore(Client client, TimerKeys keys) {
           if (before.replay().isPresent()) {
             throw new IllegalStateException(
                 "the timer %s of %s has an additional run for %s, from runNow or replay, that has not ended; try again after that run"
-                    .formatted(key, keys.name(), before.replay().get()));
+                    .formatted(
+                        Printable.of(key), Printable.of(keys.name()), before.replay().get()));
           }
           return before.isSet();
         });
