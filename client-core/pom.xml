@@ -111,13 +111,9 @@
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>${maven-javadoc-plugin.version}</version>
           <configuration>
-            <!-- Of the protocol only the errors: no signature of the client names a generated message. -->
             <sourceFileIncludes>
               <sourceFileInclude>io/cornerstone/client/**/*.java</sourceFileInclude>
-              <sourceFileInclude>io/cornerstone/protocol/EtcdError.java</sourceFileInclude>
-              <sourceFileInclude>io/cornerstone/protocol/RefusedException.java</sourceFileInclude>
-              <sourceFileInclude>io/cornerstone/protocol/StatusCode.java</sourceFileInclude>
-              <sourceFileInclude>io/cornerstone/protocol/package-info.java</sourceFileInclude>
+              <sourceFileInclude>io/cornerstone/protocol/*.java</sourceFileInclude>
             </sourceFileIncludes>
           </configuration>
         </plugin>

@@ -63,6 +63,9 @@ module io.cornerstone.client {
       io.cornerstone.testkit;
   exports io.cornerstone.protocol.library to
       io.cornerstone.server;
+  exports io.cornerstone.protocol.wire to
+      io.cornerstone.server,
+      io.cornerstone.testkit;
 
   // For clients of the member in the same JVM.
   exports io.cornerstone.client.internal.local to
@@ -99,4 +102,5 @@ module io.cornerstone.client {
   opens io.cornerstone.internal.text;
   opens io.cornerstone.protocol.batch;
   opens io.cornerstone.protocol.library;
+  opens io.cornerstone.protocol.wire; // Also for protobuf, which reads messages by reflection.
 }

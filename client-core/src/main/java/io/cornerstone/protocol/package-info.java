@@ -1,7 +1,6 @@
 /**
- * The wire protocol, shared by client and server: messages and stubs generated from the {@code
- * .proto} files of this module, and {@link io.cornerstone.protocol.EtcdError}, the table of etcd's
- * client-visible errors.
+ * The errors of etcd's protocol: {@link io.cornerstone.protocol.EtcdError} has those that a client
+ * can see, and {@link io.cornerstone.protocol.StatusCode} the statuses of gRPC.
  */
 @NullMarked
 package io.cornerstone.protocol;

@@ -10,7 +10,7 @@ import io.cornerstone.client.internal.env.Env;
 import io.cornerstone.client.internal.env.SystemEnv;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.Watcher;
-import io.cornerstone.protocol.RangeResponse;
+import io.cornerstone.protocol.wire.RangeResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -3,8 +3,8 @@ package io.cornerstone.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.PutRequest;
 import io.grpc.Channel;
 import java.util.List;
 import java.util.concurrent.ExecutionException;

@@ -2,7 +2,7 @@ package io.cornerstone.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.CompactionRequest;
+import io.cornerstone.protocol.wire.CompactionRequest;
 import io.cornerstone.server.http.Scrape;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.MoveLeaderRequest;
-import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.MoveLeaderRequest;
+import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.Status;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package io.cornerstone.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.protocol.AlarmMember;
-import io.cornerstone.protocol.AlarmRequest;
-import io.cornerstone.protocol.AlarmType;
-import io.cornerstone.protocol.CompactionRequest;
-import io.cornerstone.protocol.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.AlarmMember;
+import io.cornerstone.protocol.wire.AlarmRequest;
+import io.cornerstone.protocol.wire.AlarmType;
+import io.cornerstone.protocol.wire.CompactionRequest;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.ServerLog;
 import io.grpc.StatusRuntimeException;

@@ -2,7 +2,7 @@ package io.cornerstone.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.PutResponse;
+import io.cornerstone.protocol.wire.PutResponse;
 import io.cornerstone.server.http.Scrape;
 import io.grpc.Status;
 import java.nio.file.Path;

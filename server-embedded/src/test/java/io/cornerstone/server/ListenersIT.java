@@ -3,8 +3,8 @@ package io.cornerstone.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.protocol.ClusterGrpc;
-import io.cornerstone.protocol.MemberAddRequest;
+import io.cornerstone.protocol.wire.ClusterGrpc;
+import io.cornerstone.protocol.wire.MemberAddRequest;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;

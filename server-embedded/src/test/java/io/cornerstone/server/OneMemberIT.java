@@ -3,8 +3,8 @@ package io.cornerstone.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.WatchResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,9 +2,9 @@ package io.cornerstone.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.DefragmentRequest;
-import io.cornerstone.protocol.HashKVRequest;
-import io.cornerstone.protocol.HashRequest;
+import io.cornerstone.protocol.wire.DefragmentRequest;
+import io.cornerstone.protocol.wire.HashKVRequest;
+import io.cornerstone.protocol.wire.HashRequest;
 import io.cornerstone.server.http.EtcdMetric;
 import io.cornerstone.server.http.Scrape;
 import java.io.IOException;

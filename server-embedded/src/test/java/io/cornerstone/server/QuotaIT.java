@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
-import io.cornerstone.protocol.AlarmRequest;
-import io.cornerstone.protocol.AlarmType;
-import io.cornerstone.protocol.CompactionRequest;
-import io.cornerstone.protocol.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.AlarmRequest;
+import io.cornerstone.protocol.wire.AlarmType;
+import io.cornerstone.protocol.wire.CompactionRequest;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
 import io.cornerstone.server.boot.LocalClients;
 import io.cornerstone.server.boot.ServerRun;
 import io.cornerstone.server.boot.ServerSeams;

@@ -2,11 +2,11 @@ package io.cornerstone.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.PutResponse;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchGrpc;
-import io.cornerstone.protocol.WatchRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.PutResponse;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchGrpc;
+import io.cornerstone.protocol.wire.WatchRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;

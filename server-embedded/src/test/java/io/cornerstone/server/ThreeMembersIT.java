@@ -2,8 +2,8 @@ package io.cornerstone.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.WatchResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.internal.input.PemFile;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.tls.TestAuthority;
 import io.cornerstone.server.x509.Pem;
 import io.grpc.ChannelCredentials;

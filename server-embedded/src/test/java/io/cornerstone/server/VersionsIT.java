@@ -3,7 +3,7 @@ package io.cornerstone.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.protocol.CompactionRequest;
+import io.cornerstone.protocol.wire.CompactionRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.boot.ServerRun;
 import io.cornerstone.server.boot.ServerSeams;

@@ -1,10 +1,10 @@
 package io.cornerstone.benchmarks.server;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeResponse;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeResponse;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;

@@ -3,8 +3,8 @@ package io.cornerstone.benchmarks.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.LeaseGrpc;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.TxnRequest;
-import io.cornerstone.protocol.WatchGrpc;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.LeaseGrpc;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.TxnRequest;
+import io.cornerstone.protocol.wire.WatchGrpc;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.grpc.CallOptions;
 import io.grpc.Channel;

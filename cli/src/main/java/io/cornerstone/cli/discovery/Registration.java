@@ -1,6 +1,6 @@
 package io.cornerstone.cli.discovery;
 
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.KeyValue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.cornerstone.cli.discovery;
 
-import io.cornerstone.protocol.AuthGrpc;
-import io.cornerstone.protocol.AuthenticateRequest;
-import io.cornerstone.protocol.KVGrpc;
+import io.cornerstone.protocol.wire.AuthGrpc;
+import io.cornerstone.protocol.wire.AuthenticateRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;

@@ -1,8 +1,8 @@
 package io.cornerstone.cli.discovery;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.RangeRequest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.cornerstone.protocol.AuthGrpc;
-import io.cornerstone.protocol.AuthenticateRequest;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.AuthGrpc;
+import io.cornerstone.protocol.wire.AuthenticateRequest;
 import io.cornerstone.server.http.HttpExtension;
 import io.cornerstone.server.member.MemberApi;
 import java.util.Base64;

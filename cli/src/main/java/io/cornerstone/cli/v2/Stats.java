@@ -1,7 +1,7 @@
 package io.cornerstone.cli.v2;
 
 import com.google.gson.JsonObject;
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.http.HttpExtension;
 import io.cornerstone.server.raft.RaftStatus;

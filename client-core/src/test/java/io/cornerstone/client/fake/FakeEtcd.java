@@ -1,34 +1,34 @@
 package io.cornerstone.client.fake;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.AuthGrpc;
-import io.cornerstone.protocol.AuthenticateRequest;
-import io.cornerstone.protocol.AuthenticateResponse;
-import io.cornerstone.protocol.ClusterGrpc;
-import io.cornerstone.protocol.DeleteRangeRequest;
-import io.cornerstone.protocol.DeleteRangeResponse;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.LeaseGrantRequest;
-import io.cornerstone.protocol.LeaseGrantResponse;
-import io.cornerstone.protocol.LeaseGrpc;
-import io.cornerstone.protocol.LeaseKeepAliveRequest;
-import io.cornerstone.protocol.LeaseKeepAliveResponse;
-import io.cornerstone.protocol.MaintenanceGrpc;
-import io.cornerstone.protocol.Member;
-import io.cornerstone.protocol.MemberListRequest;
-import io.cornerstone.protocol.MemberListResponse;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.PutResponse;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.RangeStreamResponse;
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.SnapshotRequest;
-import io.cornerstone.protocol.SnapshotResponse;
-import io.cornerstone.protocol.TxnRequest;
-import io.cornerstone.protocol.TxnResponse;
-import io.cornerstone.protocol.WatchGrpc;
+import io.cornerstone.protocol.wire.AuthGrpc;
+import io.cornerstone.protocol.wire.AuthenticateRequest;
+import io.cornerstone.protocol.wire.AuthenticateResponse;
+import io.cornerstone.protocol.wire.ClusterGrpc;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.DeleteRangeResponse;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.LeaseGrantRequest;
+import io.cornerstone.protocol.wire.LeaseGrantResponse;
+import io.cornerstone.protocol.wire.LeaseGrpc;
+import io.cornerstone.protocol.wire.LeaseKeepAliveRequest;
+import io.cornerstone.protocol.wire.LeaseKeepAliveResponse;
+import io.cornerstone.protocol.wire.MaintenanceGrpc;
+import io.cornerstone.protocol.wire.Member;
+import io.cornerstone.protocol.wire.MemberListRequest;
+import io.cornerstone.protocol.wire.MemberListResponse;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.PutResponse;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.RangeStreamResponse;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.SnapshotRequest;
+import io.cornerstone.protocol.wire.SnapshotResponse;
+import io.cornerstone.protocol.wire.TxnRequest;
+import io.cornerstone.protocol.wire.TxnResponse;
+import io.cornerstone.protocol.wire.WatchGrpc;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
@@ -333,8 +333,8 @@ public final class FakeEtcd implements AutoCloseable {
 
   private final class Watch extends WatchGrpc.WatchImplBase {
     @Override
-    public StreamObserver<io.cornerstone.protocol.WatchRequest> watch(
-        StreamObserver<io.cornerstone.protocol.WatchResponse> responses) {
+    public StreamObserver<io.cornerstone.protocol.wire.WatchRequest> watch(
+        StreamObserver<io.cornerstone.protocol.wire.WatchResponse> responses) {
       return store.open(responses);
     }
   }

@@ -1,8 +1,8 @@
 package io.cornerstone.testkit.cluster;
 
-import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.MemberAddRequest;
+import io.cornerstone.protocol.wire.ClusterGrpc;
+import io.cornerstone.protocol.wire.MemberAddRequest;
 import io.cornerstone.testkit.host.Cleanup;
 import io.cornerstone.testkit.host.MemberAddress;
 import io.cornerstone.testkit.host.StandaloneJar;

@@ -2,8 +2,8 @@ package io.cornerstone.testkit.seam;
 
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.TimerThread;
-import io.cornerstone.protocol.LeaseTimeToLiveResponse;
-import io.cornerstone.protocol.MemberPromoteResponse;
+import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
+import io.cornerstone.protocol.wire.MemberPromoteResponse;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.PeerHandler;

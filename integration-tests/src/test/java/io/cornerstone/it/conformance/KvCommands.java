@@ -1,12 +1,12 @@
 package io.cornerstone.it.conformance;
 
-import io.cornerstone.protocol.CompactionRequest;
-import io.cornerstone.protocol.DeleteRangeRequest;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeRequest.SortOrder;
-import io.cornerstone.protocol.RangeRequest.SortTarget;
+import io.cornerstone.protocol.wire.CompactionRequest;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeRequest.SortOrder;
+import io.cornerstone.protocol.wire.RangeRequest.SortTarget;
 import java.util.List;
 import java.util.Locale;
 

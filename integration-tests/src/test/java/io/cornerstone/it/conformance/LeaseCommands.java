@@ -1,14 +1,14 @@
 package io.cornerstone.it.conformance;
 
-import io.cornerstone.protocol.LeaseGrantRequest;
-import io.cornerstone.protocol.LeaseGrpc;
-import io.cornerstone.protocol.LeaseKeepAliveRequest;
-import io.cornerstone.protocol.LeaseKeepAliveResponse;
-import io.cornerstone.protocol.LeaseLeasesRequest;
-import io.cornerstone.protocol.LeaseRevokeRequest;
-import io.cornerstone.protocol.LeaseStatus;
-import io.cornerstone.protocol.LeaseTimeToLiveRequest;
-import io.cornerstone.protocol.LeaseTimeToLiveResponse;
+import io.cornerstone.protocol.wire.LeaseGrantRequest;
+import io.cornerstone.protocol.wire.LeaseGrpc;
+import io.cornerstone.protocol.wire.LeaseKeepAliveRequest;
+import io.cornerstone.protocol.wire.LeaseKeepAliveResponse;
+import io.cornerstone.protocol.wire.LeaseLeasesRequest;
+import io.cornerstone.protocol.wire.LeaseRevokeRequest;
+import io.cornerstone.protocol.wire.LeaseStatus;
+import io.cornerstone.protocol.wire.LeaseTimeToLiveRequest;
+import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.cornerstone.it.conformance;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.DeleteRangeResponse;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.PutResponse;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.ResponseOp;
-import io.cornerstone.protocol.TxnResponse;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.DeleteRangeResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.PutResponse;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.ResponseOp;
+import io.cornerstone.protocol.wire.TxnResponse;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;

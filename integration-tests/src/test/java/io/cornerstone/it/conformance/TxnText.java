@@ -1,11 +1,11 @@
 package io.cornerstone.it.conformance;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Compare;
-import io.cornerstone.protocol.Compare.CompareResult;
-import io.cornerstone.protocol.Compare.CompareTarget;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.Compare;
+import io.cornerstone.protocol.wire.Compare.CompareResult;
+import io.cornerstone.protocol.wire.Compare.CompareTarget;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.TxnRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;

@@ -1,15 +1,15 @@
 package io.cornerstone.it.conformance;
 
-import io.cornerstone.protocol.DeleteRangeRequest;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.WatchCancelRequest;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchCreateRequest.FilterType;
-import io.cornerstone.protocol.WatchGrpc;
-import io.cornerstone.protocol.WatchProgressRequest;
-import io.cornerstone.protocol.WatchRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.WatchCancelRequest;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchCreateRequest.FilterType;
+import io.cornerstone.protocol.wire.WatchGrpc;
+import io.cornerstone.protocol.wire.WatchProgressRequest;
+import io.cornerstone.protocol.wire.WatchRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.grpc.Context;
 import io.grpc.Context.CancellableContext;
 import io.grpc.Status;

@@ -3,12 +3,12 @@ package io.cornerstone.it.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.it.process.InstalledEtcd;
-import io.cornerstone.protocol.AuthGrpc;
-import io.cornerstone.protocol.ClusterGrpc;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.LeaseGrpc;
-import io.cornerstone.protocol.MaintenanceGrpc;
-import io.cornerstone.protocol.WatchGrpc;
+import io.cornerstone.protocol.wire.AuthGrpc;
+import io.cornerstone.protocol.wire.ClusterGrpc;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.LeaseGrpc;
+import io.cornerstone.protocol.wire.MaintenanceGrpc;
+import io.cornerstone.protocol.wire.WatchGrpc;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.testkit.cluster.ServerBinary;

@@ -3,7 +3,7 @@ package io.cornerstone.it.process;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.StatusResponse;
+import io.cornerstone.protocol.wire.StatusResponse;
 import io.cornerstone.testkit.cluster.ProcessCluster;
 import io.cornerstone.testkit.cluster.ServerProcess;
 import io.grpc.StatusRuntimeException;

@@ -2,16 +2,16 @@ package io.cornerstone.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.AlarmMember;
-import io.cornerstone.protocol.AlarmRequest;
-import io.cornerstone.protocol.CompactionRequest;
-import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.HashKVRequest;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.MaintenanceGrpc;
-import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.wire.AlarmMember;
+import io.cornerstone.protocol.wire.AlarmRequest;
+import io.cornerstone.protocol.wire.CompactionRequest;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.HashKVRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.MaintenanceGrpc;
+import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.testkit.cluster.ProcessCluster;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.ServerProcess;

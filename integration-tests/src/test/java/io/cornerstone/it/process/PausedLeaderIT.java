@@ -3,8 +3,8 @@ package io.cornerstone.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.ListenableFuture;
-import io.cornerstone.protocol.PutResponse;
-import io.cornerstone.protocol.RangeResponse;
+import io.cornerstone.protocol.wire.PutResponse;
+import io.cornerstone.protocol.wire.RangeResponse;
 import io.cornerstone.testkit.cluster.ProcessCluster;
 import io.cornerstone.testkit.cluster.ServerProcess;
 import io.grpc.StatusRuntimeException;

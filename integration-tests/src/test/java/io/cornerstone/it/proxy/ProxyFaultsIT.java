@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.cli.proxy.GrpcProxy;
 import io.cornerstone.client.Client;
-import io.cornerstone.protocol.Event;
+import io.cornerstone.protocol.wire.Event;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.cluster.TestMember;
 import java.time.Duration;

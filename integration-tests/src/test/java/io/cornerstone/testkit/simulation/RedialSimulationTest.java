@@ -8,7 +8,7 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.kv.Kv;
-import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.testkit.simulation.AnyAddressSimulationTest.Trouble;

@@ -3,7 +3,7 @@ package io.cornerstone.server.apply;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

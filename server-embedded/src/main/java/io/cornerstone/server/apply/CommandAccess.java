@@ -1,8 +1,8 @@
 package io.cornerstone.server.apply;
 
-import io.cornerstone.protocol.AlarmRequest;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.AlarmRequest;
 import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.auth.Identity;
 

@@ -1,10 +1,10 @@
 package io.cornerstone.server.apply;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Compare;
-import io.cornerstone.protocol.Compare.CompareTarget;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.wire.Compare;
+import io.cornerstone.protocol.wire.Compare.CompareTarget;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.mvcc.RangeResult;
 import java.util.Comparator;
 import java.util.List;

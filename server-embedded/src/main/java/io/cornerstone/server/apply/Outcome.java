@@ -2,7 +2,7 @@ package io.cornerstone.server.apply;
 
 import com.google.protobuf.Message;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.Event;
+import io.cornerstone.protocol.wire.Event;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

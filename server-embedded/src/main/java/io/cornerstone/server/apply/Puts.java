@@ -2,11 +2,11 @@ package io.cornerstone.server.apply;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.PutResponse;
-import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.PutResponse;
+import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.env.Invariant;
 import io.cornerstone.server.lease.Lessor;
 import io.cornerstone.server.mvcc.MvccStore;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.apply;
 
-import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.mvcc.RangeResult;
 
 /**

@@ -1,11 +1,11 @@
 package io.cornerstone.server.apply;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RefusedException;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.TxnRequest;
-import io.cornerstone.protocol.TxnResponse;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.TxnRequest;
+import io.cornerstone.protocol.wire.TxnResponse;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.cornerstone.server.mvcc.ReadAllowance;

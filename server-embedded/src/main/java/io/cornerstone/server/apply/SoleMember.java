@@ -1,6 +1,6 @@
 package io.cornerstone.server.apply;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.mvcc.Engine;
 
 /** Changes the members in a store that no member uses. */

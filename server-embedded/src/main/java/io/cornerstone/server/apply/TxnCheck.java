@@ -1,11 +1,11 @@
 package io.cornerstone.server.apply;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.RefusedException;
-import io.cornerstone.protocol.RequestOp;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.RequestOp;
 import io.cornerstone.server.lease.Lessor;
 import io.cornerstone.server.mvcc.KeyRange;
 import io.cornerstone.server.mvcc.KeyRanges;

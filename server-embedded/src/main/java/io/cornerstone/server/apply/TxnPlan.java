@@ -1,7 +1,7 @@
 package io.cornerstone.server.apply;
 
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.TxnRequest;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.cornerstone.server.apply;
 
-import io.cornerstone.protocol.DeleteRangeRequest;
-import io.cornerstone.protocol.DeleteRangeResponse;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.PutResponse;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.ResponseOp;
-import io.cornerstone.protocol.TxnResponse;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.DeleteRangeResponse;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.PutResponse;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.ResponseOp;
+import io.cornerstone.protocol.wire.TxnResponse;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.mvcc.RangeResult;
 import java.util.List;

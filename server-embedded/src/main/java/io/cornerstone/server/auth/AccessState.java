@@ -1,15 +1,15 @@
 package io.cornerstone.server.auth;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.AuthRoleGetResponse;
-import io.cornerstone.protocol.AuthRoleListResponse;
-import io.cornerstone.protocol.AuthStatusResponse;
-import io.cornerstone.protocol.AuthUserGetResponse;
-import io.cornerstone.protocol.AuthUserListResponse;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.Permission;
 import io.cornerstone.protocol.RefusedException;
-import io.cornerstone.protocol.Role;
+import io.cornerstone.protocol.wire.AuthRoleGetResponse;
+import io.cornerstone.protocol.wire.AuthRoleListResponse;
+import io.cornerstone.protocol.wire.AuthStatusResponse;
+import io.cornerstone.protocol.wire.AuthUserGetResponse;
+import io.cornerstone.protocol.wire.AuthUserListResponse;
+import io.cornerstone.protocol.wire.Permission;
+import io.cornerstone.protocol.wire.Role;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;

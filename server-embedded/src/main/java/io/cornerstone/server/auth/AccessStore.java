@@ -2,9 +2,9 @@ package io.cornerstone.server.auth;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.cornerstone.protocol.Permission;
-import io.cornerstone.protocol.Role;
-import io.cornerstone.protocol.User;
+import io.cornerstone.protocol.wire.Permission;
+import io.cornerstone.protocol.wire.Role;
+import io.cornerstone.protocol.wire.User;
 import io.cornerstone.server.mvcc.Engine;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.auth;
 
-import io.cornerstone.protocol.User;
+import io.cornerstone.protocol.wire.User;
 
 /**
  * A user, and the rights that the roles of the user grant.

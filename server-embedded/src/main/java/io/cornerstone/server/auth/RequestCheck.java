@@ -1,12 +1,12 @@
 package io.cornerstone.server.auth;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Compare;
-import io.cornerstone.protocol.DeleteRangeRequest;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.Compare;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.TxnRequest;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.cornerstone.server.auth;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.Permission;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.Permission;
 import io.cornerstone.server.mvcc.KeyRange;
 import io.cornerstone.server.mvcc.KeyRanges;
 

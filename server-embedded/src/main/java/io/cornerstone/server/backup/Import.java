@@ -2,8 +2,8 @@ package io.cornerstone.server.backup;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.cornerstone.protocol.AlarmMember;
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.AlarmMember;
+import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.server.apply.VersionRaise;
 import io.cornerstone.server.bolt.BoltReader;
 import io.cornerstone.server.mvcc.Engine;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.backup;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.server.bolt.BoltReader;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.DiskFile;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.boot;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.RestoreMark;

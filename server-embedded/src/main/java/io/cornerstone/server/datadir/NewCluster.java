@@ -2,10 +2,10 @@ package io.cornerstone.server.datadir;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.cornerstone.protocol.Member;
-import io.cornerstone.protocol.MemberPromoteRequest;
-import io.cornerstone.protocol.MemberRemoveRequest;
-import io.cornerstone.protocol.MemberUpdateRequest;
+import io.cornerstone.protocol.wire.Member;
+import io.cornerstone.protocol.wire.MemberPromoteRequest;
+import io.cornerstone.protocol.wire.MemberRemoveRequest;
+import io.cornerstone.protocol.wire.MemberUpdateRequest;
 import io.cornerstone.server.apply.AddedLearner;
 import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.apply.Command;

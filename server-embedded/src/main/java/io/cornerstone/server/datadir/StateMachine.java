@@ -1,6 +1,6 @@
 package io.cornerstone.server.datadir;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.raft.ClusterConfig;

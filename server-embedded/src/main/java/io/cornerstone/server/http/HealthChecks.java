@@ -2,10 +2,10 @@ package io.cornerstone.server.http;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.internal.environment.Completions;
-import io.cornerstone.protocol.AlarmType;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.AlarmType;
+import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.MemberApi;
 import java.util.EnumSet;

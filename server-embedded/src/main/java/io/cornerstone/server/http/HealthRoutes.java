@@ -2,7 +2,7 @@ package io.cornerstone.server.http;
 
 import com.google.gson.JsonObject;
 import io.cornerstone.internal.environment.Waiting;
-import io.cornerstone.protocol.AlarmType;
+import io.cornerstone.protocol.wire.AlarmType;
 import io.cornerstone.server.metrics.HealthMeter;
 import java.util.LinkedHashMap;
 import java.util.List;

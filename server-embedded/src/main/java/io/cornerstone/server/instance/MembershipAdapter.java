@@ -1,10 +1,10 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.protocol.LeaseCheckpointRequest;
-import io.cornerstone.protocol.Member;
-import io.cornerstone.protocol.MemberPromoteRequest;
-import io.cornerstone.protocol.MemberRemoveRequest;
-import io.cornerstone.protocol.MemberUpdateRequest;
+import io.cornerstone.protocol.wire.LeaseCheckpointRequest;
+import io.cornerstone.protocol.wire.Member;
+import io.cornerstone.protocol.wire.MemberPromoteRequest;
+import io.cornerstone.protocol.wire.MemberRemoveRequest;
+import io.cornerstone.protocol.wire.MemberUpdateRequest;
 import io.cornerstone.server.apply.AddedLearner;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;

@@ -1,8 +1,8 @@
 package io.cornerstone.server.instance;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.cornerstone.protocol.LeaseTimeToLiveResponse;
-import io.cornerstone.protocol.MemberPromoteResponse;
+import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
+import io.cornerstone.protocol.wire.MemberPromoteResponse;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.PeerHandler;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.member;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.consensus.ReadDispatcher;
 import io.cornerstone.server.request.OpenCalls;
 import io.cornerstone.server.request.PendingRead;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.member;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.membership.ClusterMember;
 import io.cornerstone.server.raft.FollowerStatus;

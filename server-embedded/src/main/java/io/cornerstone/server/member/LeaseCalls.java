@@ -1,10 +1,10 @@
 package io.cornerstone.server.member;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.LeaseCheckpoint;
-import io.cornerstone.protocol.LeaseCheckpointRequest;
-import io.cornerstone.protocol.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.LeaseCheckpoint;
+import io.cornerstone.protocol.wire.LeaseCheckpointRequest;
+import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.consensus.Proposer;

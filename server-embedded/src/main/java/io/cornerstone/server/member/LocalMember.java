@@ -1,8 +1,8 @@
 package io.cornerstone.server.member;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.AlarmMember;
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.AlarmMember;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.Identity;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.member;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.MalformedCommandException;

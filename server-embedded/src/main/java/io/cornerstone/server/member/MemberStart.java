@@ -1,6 +1,6 @@
 package io.cornerstone.server.member;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.NewCluster;

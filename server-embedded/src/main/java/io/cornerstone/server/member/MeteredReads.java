@@ -1,9 +1,9 @@
 package io.cornerstone.server.member;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RefusedException;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.Clock;

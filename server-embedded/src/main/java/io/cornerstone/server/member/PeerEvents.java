@@ -1,8 +1,8 @@
 package io.cornerstone.server.member;
 
-import io.cornerstone.protocol.LeaseTimeToLiveResponse;
-import io.cornerstone.protocol.Member;
-import io.cornerstone.protocol.MemberPromoteResponse;
+import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
+import io.cornerstone.protocol.wire.Member;
+import io.cornerstone.protocol.wire.MemberPromoteResponse;
 import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.consensus.RaftLoop;

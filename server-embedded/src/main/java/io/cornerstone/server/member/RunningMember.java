@@ -1,12 +1,12 @@
 package io.cornerstone.server.member;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.AlarmMember;
-import io.cornerstone.protocol.LeaseTimeToLiveResponse;
-import io.cornerstone.protocol.Member;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.AlarmMember;
+import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
+import io.cornerstone.protocol.wire.Member;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.AccessState;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.membership;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.raft.RaftStatus;

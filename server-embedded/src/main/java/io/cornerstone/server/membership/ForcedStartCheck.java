@@ -1,6 +1,6 @@
 package io.cornerstone.server.membership;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.env.RefusedStartException;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.cornerstone.server.membership;
 
-import io.cornerstone.protocol.MemberAddResponse;
-import io.cornerstone.protocol.MemberPromoteResponse;
-import io.cornerstone.protocol.MemberRemoveResponse;
-import io.cornerstone.protocol.MemberUpdateResponse;
+import io.cornerstone.protocol.wire.MemberAddResponse;
+import io.cornerstone.protocol.wire.MemberPromoteResponse;
+import io.cornerstone.protocol.wire.MemberRemoveResponse;
+import io.cornerstone.protocol.wire.MemberUpdateResponse;
 import io.cornerstone.server.auth.Identity;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.membership;
 
 import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.SocketFiles;
 import java.net.URI;

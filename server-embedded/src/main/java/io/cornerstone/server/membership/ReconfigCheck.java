@@ -1,8 +1,8 @@
 package io.cornerstone.server.membership;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.peer.Connections;
 import java.time.Duration;
 import java.util.List;

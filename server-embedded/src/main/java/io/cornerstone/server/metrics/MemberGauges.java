@@ -1,6 +1,6 @@
 package io.cornerstone.server.metrics;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.raft.Role;
 import io.cornerstone.server.rpc.ServerVersion;

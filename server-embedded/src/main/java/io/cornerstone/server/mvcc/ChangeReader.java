@@ -1,6 +1,6 @@
 package io.cornerstone.server.mvcc;
 
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.server.mvcc.Engine.Change;
 import io.cornerstone.server.mvcc.Engine.StoredChange;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.cornerstone.server.mvcc;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.server.raft.LogPosition;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package io.cornerstone.server.mvcc;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.Event;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.Event;
 import io.cornerstone.server.env.Invariant;
 import java.util.ArrayList;
 import java.util.List;

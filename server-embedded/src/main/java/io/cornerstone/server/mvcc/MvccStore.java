@@ -2,10 +2,10 @@ package io.cornerstone.server.mvcc;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.RangeRequest;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.env.Invariant;
 import java.nio.ByteBuffer;
 import java.util.List;

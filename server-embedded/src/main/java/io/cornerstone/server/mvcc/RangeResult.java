@@ -1,7 +1,7 @@
 package io.cornerstone.server.mvcc;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.KeyValue;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package io.cornerstone.server.peer;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.peer.wire.Introduction;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.cornerstone.server.peer;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.Int32Value;
-import io.cornerstone.protocol.LeaseTimeToLiveResponse;
-import io.cornerstone.protocol.MemberPromoteResponse;
+import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
+import io.cornerstone.protocol.wire.MemberPromoteResponse;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.PeerMeter;
 import io.cornerstone.server.env.SerialExecutor;

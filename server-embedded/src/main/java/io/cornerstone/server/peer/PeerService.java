@@ -1,7 +1,7 @@
 package io.cornerstone.server.peer;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.LeaseTimeToLiveResponse;
+import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.wire.HashAnswer;

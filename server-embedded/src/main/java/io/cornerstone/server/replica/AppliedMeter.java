@@ -1,13 +1,13 @@
 package io.cornerstone.server.replica;
 
 import com.google.protobuf.Message;
-import io.cornerstone.protocol.DeleteRangeResponse;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.LeaseGrantResponse;
-import io.cornerstone.protocol.PutResponse;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.ResponseOp;
-import io.cornerstone.protocol.TxnResponse;
+import io.cornerstone.protocol.wire.DeleteRangeResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.LeaseGrantResponse;
+import io.cornerstone.protocol.wire.PutResponse;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.ResponseOp;
+import io.cornerstone.protocol.wire.TxnResponse;
 import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.replica;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.cornerstone.protocol.CompactionRequest;
+import io.cornerstone.protocol.wire.CompactionRequest;
 import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.env.Clock;

@@ -2,9 +2,9 @@ package io.cornerstone.server.replica;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.cornerstone.protocol.LeaseCheckpoint;
-import io.cornerstone.protocol.LeaseCheckpointRequest;
-import io.cornerstone.protocol.LeaseRevokeRequest;
+import io.cornerstone.protocol.wire.LeaseCheckpoint;
+import io.cornerstone.protocol.wire.LeaseCheckpointRequest;
+import io.cornerstone.protocol.wire.LeaseRevokeRequest;
 import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.replica;
 
-import io.cornerstone.protocol.AuthUserChangePasswordRequest;
-import io.cornerstone.protocol.AuthUserDeleteRequest;
+import io.cornerstone.protocol.wire.AuthUserChangePasswordRequest;
+import io.cornerstone.protocol.wire.AuthUserDeleteRequest;
 import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.auth.Login;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.replica;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.datadir.StateMachine;
 import io.cornerstone.server.env.Clock;

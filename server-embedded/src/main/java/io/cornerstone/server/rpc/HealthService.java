@@ -1,9 +1,9 @@
 package io.cornerstone.server.rpc;
 
-import io.cornerstone.protocol.HealthCheckRequest;
-import io.cornerstone.protocol.HealthCheckResponse;
-import io.cornerstone.protocol.HealthCheckResponse.ServingStatus;
-import io.cornerstone.protocol.HealthGrpc;
+import io.cornerstone.protocol.wire.HealthCheckRequest;
+import io.cornerstone.protocol.wire.HealthCheckResponse;
+import io.cornerstone.protocol.wire.HealthCheckResponse.ServingStatus;
+import io.cornerstone.protocol.wire.HealthGrpc;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;

@@ -2,9 +2,9 @@ package io.cornerstone.server.rpc;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.internal.environment.Completions;
-import io.cornerstone.protocol.AuthenticateResponse;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.AuthenticateResponse;
 import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.auth.Login;
 import io.cornerstone.server.member.MemberApi;

@@ -1,12 +1,12 @@
 package io.cornerstone.server.rpc;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeRequest.SortOrder;
-import io.cornerstone.protocol.RangeRequest.SortTarget;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.RangeStreamResponse;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeRequest.SortOrder;
+import io.cornerstone.protocol.wire.RangeRequest.SortTarget;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.RangeStreamResponse;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.cornerstone.server.mvcc.ReadAllowance;

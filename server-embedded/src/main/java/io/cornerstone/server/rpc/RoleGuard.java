@@ -1,10 +1,10 @@
 package io.cornerstone.server.rpc;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.MaintenanceGrpc;
-import io.cornerstone.protocol.Member;
-import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.MaintenanceGrpc;
+import io.cornerstone.protocol.wire.Member;
+import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.rpc.call.EndableCall;
 import io.cornerstone.server.rpc.call.Statuses;

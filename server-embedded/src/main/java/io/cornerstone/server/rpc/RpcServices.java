@@ -1,16 +1,16 @@
 package io.cornerstone.server.rpc;
 
-import io.cornerstone.protocol.AuthGrpc;
-import io.cornerstone.protocol.ClusterGrpc;
-import io.cornerstone.protocol.ElectionGrpc;
-import io.cornerstone.protocol.HealthGrpc;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.LeaseGrpc;
-import io.cornerstone.protocol.LockGrpc;
-import io.cornerstone.protocol.MaintenanceGrpc;
-import io.cornerstone.protocol.TxnRequest;
-import io.cornerstone.protocol.TxnResponse;
-import io.cornerstone.protocol.WatchGrpc;
+import io.cornerstone.protocol.wire.AuthGrpc;
+import io.cornerstone.protocol.wire.ClusterGrpc;
+import io.cornerstone.protocol.wire.ElectionGrpc;
+import io.cornerstone.protocol.wire.HealthGrpc;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.LeaseGrpc;
+import io.cornerstone.protocol.wire.LockGrpc;
+import io.cornerstone.protocol.wire.MaintenanceGrpc;
+import io.cornerstone.protocol.wire.TxnRequest;
+import io.cornerstone.protocol.wire.TxnResponse;
+import io.cornerstone.protocol.wire.WatchGrpc;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.rpc.budget.CallBudget;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.rpc;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.SnapshotResponse;
+import io.cornerstone.protocol.wire.SnapshotResponse;
 import io.cornerstone.server.backup.SnapshotContent;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.Engine;

@@ -1,11 +1,11 @@
 package io.cornerstone.server.rpc;
 
-import io.cornerstone.protocol.ClusterGrpc;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.HealthGrpc;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.LeaseGrpc;
-import io.cornerstone.protocol.MaintenanceGrpc;
+import io.cornerstone.protocol.wire.ClusterGrpc;
+import io.cornerstone.protocol.wire.HealthGrpc;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.LeaseGrpc;
+import io.cornerstone.protocol.wire.MaintenanceGrpc;
 import io.cornerstone.server.env.Stall;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.rpc.call.EndableCall;

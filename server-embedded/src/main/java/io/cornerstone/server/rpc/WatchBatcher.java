@@ -1,6 +1,6 @@
 package io.cornerstone.server.rpc;
 
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.rpc.budget.MessageBatch;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.cornerstone.server.rpc;
 
 import com.google.protobuf.CodedOutputStream;
-import io.cornerstone.protocol.WatchGrpc;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.WatchGrpc;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.rpc.budget.MessageBatch;
 import io.grpc.MethodDescriptor;
 import java.io.InputStream;

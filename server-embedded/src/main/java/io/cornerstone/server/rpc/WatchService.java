@@ -2,10 +2,10 @@ package io.cornerstone.server.rpc;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.RefusedException;
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.WatchGrpc;
-import io.cornerstone.protocol.WatchRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.WatchGrpc;
+import io.cornerstone.protocol.wire.WatchRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.MemberApi;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.store;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.mvcc.Engine.Change;
 import io.cornerstone.server.mvcc.Engine.StoredChange;

@@ -2,7 +2,7 @@ package io.cornerstone.server.store;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.Invariant;
 import io.cornerstone.server.mvcc.Engine;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.store;
 
 import com.google.protobuf.CodedOutputStream;
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.server.env.Invariant;
 import io.cornerstone.server.mvcc.Revision;
 import io.cornerstone.server.raft.LogPosition;

@@ -1,8 +1,8 @@
 package io.cornerstone.server.upkeep;
 
-import io.cornerstone.protocol.CompactionRequest;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.CompactionRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.Clock;

@@ -1,8 +1,8 @@
 package io.cornerstone.server.upkeep;
 
-import io.cornerstone.protocol.AlarmMember;
-import io.cornerstone.protocol.AlarmRequest;
-import io.cornerstone.protocol.AlarmType;
+import io.cornerstone.protocol.wire.AlarmMember;
+import io.cornerstone.protocol.wire.AlarmRequest;
+import io.cornerstone.protocol.wire.AlarmType;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.SerialExecutor;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.upkeep;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.mvcc.KvHash;
 import io.cornerstone.server.mvcc.MvccStore;

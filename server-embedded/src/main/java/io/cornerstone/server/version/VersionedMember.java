@@ -1,6 +1,6 @@
 package io.cornerstone.server.version;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,10 +1,10 @@
 package io.cornerstone.server.watch;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.WatchRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.WatchRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.env.ServerLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.watch;
 
-import io.cornerstone.protocol.Event;
+import io.cornerstone.protocol.wire.Event;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.cornerstone.server.watch;
 
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.mvcc.Revision;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.watch;
 
-import io.cornerstone.protocol.Event;
+import io.cornerstone.protocol.wire.Event;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.watch.ClientStream.Offer;
 import io.cornerstone.server.watch.Collected.Stop;

@@ -1,8 +1,8 @@
 package io.cornerstone.server.watch;
 
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.Event.EventType;
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.Event.EventType;
+import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.server.mvcc.MvccStore;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

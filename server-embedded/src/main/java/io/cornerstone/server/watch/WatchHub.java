@@ -2,10 +2,10 @@ package io.cornerstone.server.watch;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.env.ClientMemory;
 import io.cornerstone.server.env.ClientMemory.Use;
 import io.cornerstone.server.env.Invariant;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.watch;
 
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.WatchResponse;
 
 /** Sends responses to one client stream. */
 public interface WatchSink {

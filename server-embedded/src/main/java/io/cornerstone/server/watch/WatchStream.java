@@ -1,6 +1,6 @@
 package io.cornerstone.server.watch;
 
-import io.cornerstone.protocol.WatchRequest;
+import io.cornerstone.protocol.wire.WatchRequest;
 
 /** The watchers of one client stream. Thread-safe; calls take effect in order. */
 public interface WatchStream {

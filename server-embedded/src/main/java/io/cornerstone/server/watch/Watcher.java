@@ -1,9 +1,9 @@
 package io.cornerstone.server.watch;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Event.EventType;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchCreateRequest.FilterType;
+import io.cornerstone.protocol.wire.Event.EventType;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchCreateRequest.FilterType;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,12 +11,12 @@ import static io.cornerstone.server.mvcc.Ranges.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.cornerstone.protocol.AlarmMember;
-import io.cornerstone.protocol.AlarmRequest;
-import io.cornerstone.protocol.AlarmRequest.AlarmAction;
-import io.cornerstone.protocol.AlarmResponse;
-import io.cornerstone.protocol.AlarmType;
 import io.cornerstone.protocol.EtcdError;
+import io.cornerstone.protocol.wire.AlarmMember;
+import io.cornerstone.protocol.wire.AlarmRequest;
+import io.cornerstone.protocol.wire.AlarmRequest.AlarmAction;
+import io.cornerstone.protocol.wire.AlarmResponse;
+import io.cornerstone.protocol.wire.AlarmType;
 import io.cornerstone.server.mvcc.HeapEngine;
 import io.cornerstone.server.raft.LogPosition;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.apply;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.LeaseGrantRequest;
+import io.cornerstone.protocol.wire.LeaseGrantRequest;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.FileDisk;
 import io.cornerstone.server.raft.LogPosition;

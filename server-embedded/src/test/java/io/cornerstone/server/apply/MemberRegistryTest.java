@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.Member;
-import io.cornerstone.protocol.MemberPromoteRequest;
-import io.cornerstone.protocol.MemberRemoveRequest;
-import io.cornerstone.protocol.MemberUpdateRequest;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.Member;
+import io.cornerstone.protocol.wire.MemberPromoteRequest;
+import io.cornerstone.protocol.wire.MemberRemoveRequest;
+import io.cornerstone.protocol.wire.MemberUpdateRequest;
 import io.cornerstone.server.mvcc.HeapEngine;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

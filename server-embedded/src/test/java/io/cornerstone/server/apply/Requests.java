@@ -3,17 +3,17 @@ package io.cornerstone.server.apply;
 import static io.cornerstone.server.mvcc.Ranges.bytes;
 
 import com.google.protobuf.Message;
-import io.cornerstone.protocol.CompactionRequest;
-import io.cornerstone.protocol.Compare;
-import io.cornerstone.protocol.Compare.CompareResult;
-import io.cornerstone.protocol.Compare.CompareTarget;
-import io.cornerstone.protocol.DeleteRangeRequest;
-import io.cornerstone.protocol.LeaseGrantRequest;
-import io.cornerstone.protocol.LeaseRevokeRequest;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.CompactionRequest;
+import io.cornerstone.protocol.wire.Compare;
+import io.cornerstone.protocol.wire.Compare.CompareResult;
+import io.cornerstone.protocol.wire.Compare.CompareTarget;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.LeaseGrantRequest;
+import io.cornerstone.protocol.wire.LeaseRevokeRequest;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.server.auth.Identity;
 
 /** Shorthands for building commands in tests. */

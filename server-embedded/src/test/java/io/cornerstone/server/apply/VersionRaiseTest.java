@@ -3,7 +3,7 @@ package io.cornerstone.server.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.HeapEngine;

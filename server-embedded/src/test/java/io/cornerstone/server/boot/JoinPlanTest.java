@@ -3,7 +3,7 @@ package io.cornerstone.server.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.membership.ServedCheck;

@@ -3,9 +3,9 @@ package io.cornerstone.server.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.PutResponse;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.PutResponse;
 import io.cornerstone.server.ClientStub;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.Waits;

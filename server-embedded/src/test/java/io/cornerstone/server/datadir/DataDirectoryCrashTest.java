@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.client.fake.TestSeeds;
-import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;

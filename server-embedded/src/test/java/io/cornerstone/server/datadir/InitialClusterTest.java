@@ -3,7 +3,7 @@ package io.cornerstone.server.datadir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,10 +3,10 @@ package io.cornerstone.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeResponse;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeResponse;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;

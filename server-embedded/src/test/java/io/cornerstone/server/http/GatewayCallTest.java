@@ -3,10 +3,10 @@ package io.cornerstone.server.http;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.LeaseGrpc;
-import io.cornerstone.protocol.LeaseKeepAliveRequest;
-import io.cornerstone.protocol.LeaseKeepAliveResponse;
-import io.cornerstone.protocol.WatchGrpc;
+import io.cornerstone.protocol.wire.LeaseGrpc;
+import io.cornerstone.protocol.wire.LeaseKeepAliveRequest;
+import io.cornerstone.protocol.wire.LeaseKeepAliveResponse;
+import io.cornerstone.protocol.wire.WatchGrpc;
 import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

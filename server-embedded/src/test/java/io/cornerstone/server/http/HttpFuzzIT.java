@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import io.grpc.Grpc;

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.protocol.AuthRoleAddRequest;
-import io.cornerstone.protocol.LeaseGrantRequest;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.AuthRoleAddRequest;
+import io.cornerstone.protocol.wire.LeaseGrantRequest;
+import io.cornerstone.protocol.wire.TxnRequest;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.primitives.Longs;
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.MemberInfo;
 import io.cornerstone.server.autopilot.Origin;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.member;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.datadir.DataDirectory;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.env.Disk;

@@ -3,10 +3,10 @@ package io.cornerstone.server.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Compare;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.Compare;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.server.apply.Applier;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.mvcc.Engine;

@@ -2,7 +2,7 @@ package io.cornerstone.server.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.StartWarnings;
 import java.util.List;
 import org.junit.jupiter.api.Test;

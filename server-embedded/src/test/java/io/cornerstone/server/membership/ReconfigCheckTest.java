@@ -3,9 +3,9 @@ package io.cornerstone.server.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.LeaseTimeToLiveResponse;
-import io.cornerstone.protocol.Member;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.Connections;
 import io.cornerstone.server.peer.PeerHandler;

@@ -10,11 +10,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeRequest.SortOrder;
-import io.cornerstone.protocol.RangeRequest.SortTarget;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeRequest.SortOrder;
+import io.cornerstone.protocol.wire.RangeRequest.SortTarget;
 import io.cornerstone.server.env.Invariant.InvariantViolation;
 import io.cornerstone.server.raft.LogPosition;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package io.cornerstone.server.peer;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.LeaseTimeToLiveResponse;
-import io.cornerstone.protocol.Member;
-import io.cornerstone.protocol.MemberPromoteResponse;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
+import io.cornerstone.protocol.wire.Member;
+import io.cornerstone.protocol.wire.MemberPromoteResponse;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.PeerMeter;
 import io.cornerstone.server.env.SystemClock;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.PutResponse;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.PutResponse;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.env.MemoryBudget;
 import java.util.ArrayList;

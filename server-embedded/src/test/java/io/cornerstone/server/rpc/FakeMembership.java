@@ -1,14 +1,14 @@
 package io.cornerstone.server.rpc;
 
 import com.google.protobuf.Message;
-import io.cornerstone.protocol.Member;
-import io.cornerstone.protocol.MemberAddResponse;
-import io.cornerstone.protocol.MemberPromoteRequest;
-import io.cornerstone.protocol.MemberPromoteResponse;
-import io.cornerstone.protocol.MemberRemoveRequest;
-import io.cornerstone.protocol.MemberRemoveResponse;
-import io.cornerstone.protocol.MemberUpdateRequest;
-import io.cornerstone.protocol.MemberUpdateResponse;
+import io.cornerstone.protocol.wire.Member;
+import io.cornerstone.protocol.wire.MemberAddResponse;
+import io.cornerstone.protocol.wire.MemberPromoteRequest;
+import io.cornerstone.protocol.wire.MemberPromoteResponse;
+import io.cornerstone.protocol.wire.MemberRemoveRequest;
+import io.cornerstone.protocol.wire.MemberRemoveResponse;
+import io.cornerstone.protocol.wire.MemberUpdateRequest;
+import io.cornerstone.protocol.wire.MemberUpdateResponse;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.membership.MembershipApi;

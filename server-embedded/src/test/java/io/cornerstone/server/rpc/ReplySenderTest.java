@@ -3,8 +3,8 @@ package io.cornerstone.server.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import io.cornerstone.server.rpc.budget.Reply;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.grpc.stub.StreamObserver;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.metrics.ServerMetrics;
 import io.grpc.ManagedChannel;

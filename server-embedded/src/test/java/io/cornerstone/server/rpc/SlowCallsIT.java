@@ -3,9 +3,9 @@ package io.cornerstone.server.rpc;
 import static io.cornerstone.server.rpc.RpcFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.DirectExecutor;
 import io.cornerstone.server.env.Warnings;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.MaintenanceGrpc;
 import io.cornerstone.protocol.RefusedException;
-import io.cornerstone.protocol.SnapshotRequest;
-import io.cornerstone.protocol.SnapshotResponse;
+import io.cornerstone.protocol.wire.MaintenanceGrpc;
+import io.cornerstone.protocol.wire.SnapshotRequest;
+import io.cornerstone.protocol.wire.SnapshotResponse;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.backup.SnapshotFile;
 import io.cornerstone.server.env.FileDisk;

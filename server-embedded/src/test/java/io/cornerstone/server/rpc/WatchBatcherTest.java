@@ -3,10 +3,10 @@ package io.cornerstone.server.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.rpc.budget.BatchUnwrapper;
 import io.cornerstone.server.rpc.budget.MessageBatch;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufHolder;

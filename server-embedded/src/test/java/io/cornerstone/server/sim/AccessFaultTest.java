@@ -3,10 +3,10 @@ package io.cornerstone.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import io.cornerstone.protocol.AuthRoleAddRequest;
-import io.cornerstone.protocol.AuthRoleGrantPermissionRequest;
-import io.cornerstone.protocol.AuthUserAddRequest;
-import io.cornerstone.protocol.AuthUserGrantRoleRequest;
+import io.cornerstone.protocol.wire.AuthRoleAddRequest;
+import io.cornerstone.protocol.wire.AuthRoleGrantPermissionRequest;
+import io.cornerstone.protocol.wire.AuthUserAddRequest;
+import io.cornerstone.protocol.wire.AuthUserGrantRoleRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;

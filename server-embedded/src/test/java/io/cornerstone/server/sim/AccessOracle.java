@@ -2,8 +2,8 @@ package io.cornerstone.server.sim;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.cornerstone.protocol.Permission;
-import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.wire.Permission;
+import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;

@@ -3,10 +3,10 @@ package io.cornerstone.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.protocol.AlarmMember;
-import io.cornerstone.protocol.AlarmType;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.protocol.wire.AlarmMember;
+import io.cornerstone.protocol.wire.AlarmType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -3,9 +3,9 @@ package io.cornerstone.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.mvcc.RangeResult;

@@ -3,7 +3,7 @@ package io.cornerstone.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.TestSeeds;
-import io.cornerstone.protocol.CompactionRequest;
+import io.cornerstone.protocol.wire.CompactionRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.mvcc.KvHash;
 import io.cornerstone.server.mvcc.RangeResult;

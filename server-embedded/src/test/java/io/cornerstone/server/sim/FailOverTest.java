@@ -5,7 +5,7 @@ import static io.cornerstone.server.sim.SimWorld.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.Identity;

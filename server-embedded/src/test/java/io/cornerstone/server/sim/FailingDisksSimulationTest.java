@@ -3,7 +3,7 @@ package io.cornerstone.server.sim;
 import static io.cornerstone.testkit.simulation.internal.env.SimEvents.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.autopilot.RecoveryResult;

@@ -1,9 +1,9 @@
 package io.cornerstone.server.sim;
 
 import com.google.common.base.Throwables;
-import io.cornerstone.protocol.Member;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.wire.Member;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.RunningMember;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.sim;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.Seeds;
 import io.cornerstone.server.member.RunningMember;

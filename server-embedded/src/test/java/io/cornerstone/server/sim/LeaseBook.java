@@ -1,7 +1,7 @@
 package io.cornerstone.server.sim;
 
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.testkit.simulation.internal.env.SimClock;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.cornerstone.server.sim;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.LeaseGrantRequest;
-import io.cornerstone.protocol.LeaseRevokeRequest;
-import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.wire.LeaseGrantRequest;
+import io.cornerstone.protocol.wire.LeaseRevokeRequest;
+import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.RunningMember;

@@ -1,8 +1,8 @@
 package io.cornerstone.server.sim;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.KeyValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

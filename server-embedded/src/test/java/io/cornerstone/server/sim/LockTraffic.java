@@ -1,12 +1,12 @@
 package io.cornerstone.server.sim;
 
-import io.cornerstone.protocol.Compare;
-import io.cornerstone.protocol.LeaseGrantRequest;
-import io.cornerstone.protocol.LeaseRevokeRequest;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.TxnRequest;
-import io.cornerstone.protocol.TxnResponse;
+import io.cornerstone.protocol.wire.Compare;
+import io.cornerstone.protocol.wire.LeaseGrantRequest;
+import io.cornerstone.protocol.wire.LeaseRevokeRequest;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.TxnRequest;
+import io.cornerstone.protocol.wire.TxnResponse;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.Identity;

@@ -2,7 +2,7 @@ package io.cornerstone.server.sim;
 
 import com.google.protobuf.Message;
 import io.cornerstone.client.fake.TestSeeds;
-import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.Identity;

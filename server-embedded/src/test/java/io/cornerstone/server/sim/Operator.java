@@ -1,6 +1,6 @@
 package io.cornerstone.server.sim;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.membership.MembershipApi;
 import java.util.EnumMap;

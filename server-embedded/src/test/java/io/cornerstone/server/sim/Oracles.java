@@ -1,7 +1,7 @@
 package io.cornerstone.server.sim;
 
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.member.MemberProbe;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.mvcc.MvccStore;

@@ -2,7 +2,7 @@ package io.cornerstone.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.auth.Identity;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.cornerstone.server.sim;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.CompactionRequest;
-import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.RefusedException;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.CompactionRequest;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.Identity;

@@ -2,7 +2,7 @@ package io.cornerstone.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.LeaseGrantRequest;
+import io.cornerstone.protocol.wire.LeaseGrantRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.RunningMember;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.sim;
 
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,9 +1,9 @@
 package io.cornerstone.server.sim;
 
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

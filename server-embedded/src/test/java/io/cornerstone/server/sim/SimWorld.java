@@ -2,7 +2,7 @@ package io.cornerstone.server.sim;
 
 import com.google.errorprone.annotations.FormatMethod;
 import io.cornerstone.client.fake.TestSeeds;
-import io.cornerstone.protocol.Member;
+import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.wal.Wal;

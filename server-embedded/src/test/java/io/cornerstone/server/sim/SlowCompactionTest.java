@@ -2,7 +2,7 @@ package io.cornerstone.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.CompactionRequest;
+import io.cornerstone.protocol.wire.CompactionRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.member.MemberTuning;

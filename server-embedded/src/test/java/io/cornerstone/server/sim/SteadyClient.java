@@ -3,8 +3,8 @@ package io.cornerstone.server.sim;
 import static io.cornerstone.server.sim.SimWorld.MILLI;
 import static io.cornerstone.server.sim.SimWorld.SECOND;
 
-import io.cornerstone.protocol.LeaseGrantRequest;
-import io.cornerstone.protocol.PutRequest;
+import io.cornerstone.protocol.wire.LeaseGrantRequest;
+import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.RunningMember;

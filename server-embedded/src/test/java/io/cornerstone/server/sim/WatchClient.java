@@ -1,9 +1,9 @@
 package io.cornerstone.server.sim;
 
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchProgressRequest;
-import io.cornerstone.protocol.WatchRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchProgressRequest;
+import io.cornerstone.protocol.wire.WatchRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.watch.WatchSink;
 import io.cornerstone.server.watch.WatchStream;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;

@@ -3,7 +3,7 @@ package io.cornerstone.server.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KeyValue;
+import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.Engine.Change;
 import io.cornerstone.server.mvcc.Revision;

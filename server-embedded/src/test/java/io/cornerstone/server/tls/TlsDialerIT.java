@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.internal.input.Source;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.RangeRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.http.SharedPort;

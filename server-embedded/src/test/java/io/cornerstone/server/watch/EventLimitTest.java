@@ -7,9 +7,9 @@ import static io.cornerstone.server.watch.HubFixture.watchRange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.mvcc.MvccStore;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.cornerstone.server.watch;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.WatchCancelRequest;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchProgressRequest;
-import io.cornerstone.protocol.WatchRequest;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.WatchCancelRequest;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchProgressRequest;
+import io.cornerstone.protocol.wire.WatchRequest;
 import io.cornerstone.server.mvcc.HeapEngine;
 import io.cornerstone.server.mvcc.MvccStore;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.watch;
 
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.WatchResponse;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.Event.EventType;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchCreateRequest.FilterType;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.Event.EventType;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchCreateRequest.FilterType;
+import io.cornerstone.protocol.wire.WatchResponse;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -9,10 +9,10 @@ import static io.cornerstone.server.watch.HubFixture.watchRange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchCreateRequest.FilterType;
-import io.cornerstone.protocol.WatchRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchCreateRequest.FilterType;
+import io.cornerstone.protocol.wire.WatchRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +48,7 @@ class WatchHubTest {
     at.delete("a");
     WatchResponse last = sink.all().get(2);
     assertThat(last.getEvents(0).getKv().toBuilder().clearKey().clearModRevision().build())
-        .isEqualTo(io.cornerstone.protocol.KeyValue.getDefaultInstance());
+        .isEqualTo(io.cornerstone.protocol.wire.KeyValue.getDefaultInstance());
   }
 
   @Test

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.client.fake.TestSeeds;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchCreateRequest.FilterType;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchCreateRequest.FilterType;
 import io.cornerstone.server.mvcc.HeapEngine;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.raft.LogPosition;

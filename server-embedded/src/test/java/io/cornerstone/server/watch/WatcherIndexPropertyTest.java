@@ -3,7 +3,7 @@ package io.cornerstone.server.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

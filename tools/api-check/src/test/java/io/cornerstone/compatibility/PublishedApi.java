@@ -34,7 +34,7 @@ final class PublishedApi {
           "io.cornerstone.spring.test");
 
   private static final String PROGRAM = "io.cornerstone.cli.server";
-  private static final String PROTOCOL = "io.cornerstone.protocol";
+  private static final String PROTOCOL = "io.cornerstone.protocol.wire";
 
   private static final Pattern MODULE = Pattern.compile("(?m)^(?:open )?module ([\\w.]+)");
   private static final Pattern DIRECTIVE =
@@ -54,7 +54,7 @@ final class PublishedApi {
                     .getTask(null, null, null, options, null, null));
   }
 
-  /** Lists the modules and their types, except the generated ones. */
+  /** Lists the modules and their types. */
   Listing types() throws IOException {
     Listing listing = new Listing();
     Set<String> packages = new TreeSet<>(PACKAGES);
@@ -72,7 +72,6 @@ final class PublishedApi {
             packages.stream().flatMap(name -> api.typesOf(name).stream()),
             api.typesOf(PROGRAM).stream()
                 .filter(type -> type.getSimpleName().contentEquals("Main")))
-        .filter(type -> !isGenerated(type))
         .forEach(type -> api.list(type, listing));
     return listing;
   }
@@ -86,18 +85,10 @@ final class PublishedApi {
     }
   }
 
-  private boolean isGenerated(TypeElement type) {
-    Path source =
-        Path.of(
-            "client-core/src/main/java/io/cornerstone/protocol", type.getSimpleName() + ".java");
-    return type.toString().equals(PROTOCOL + "." + type.getSimpleName())
-        && !Files.exists(root.resolve(source));
-  }
-
   /** Lists the messages, enums and services of the wire protocol. */
   Listing protocol() throws ReflectiveOperationException {
     Listing listing = new Listing();
-    for (TypeElement type : api.typesOf(PROTOCOL).stream().filter(this::isGenerated).toList()) {
+    for (TypeElement type : api.typesOf(PROTOCOL)) {
       if (type.toString().endsWith("Proto")) {
         FileDescriptor file =
             (FileDescriptor) Class.forName(type.toString()).getMethod("getDescriptor").invoke(null);

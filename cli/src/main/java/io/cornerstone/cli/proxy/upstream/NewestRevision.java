@@ -2,7 +2,7 @@ package io.cornerstone.cli.proxy.upstream;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.ExtensionRegistryLite;
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,7 +1,7 @@
 package io.cornerstone.cli.proxy.upstream;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
 import java.util.Comparator;
 
 /**

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.cornerstone.client.internal.transport.SentMark;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.HealthGrpc;
+import io.cornerstone.protocol.wire.HealthGrpc;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;

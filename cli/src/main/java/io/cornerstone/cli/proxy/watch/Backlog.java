@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.cli.proxy.upstream.Span;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.WatchResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

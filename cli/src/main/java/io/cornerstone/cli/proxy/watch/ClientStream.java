@@ -3,9 +3,9 @@ package io.cornerstone.cli.proxy.watch;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.cli.proxy.upstream.Caller;
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.rpc.budget.EventRoom;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

@@ -1,7 +1,7 @@
 package io.cornerstone.cli.proxy.watch;
 
 import io.cornerstone.cli.proxy.upstream.Span;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.env.SerialExecutor;
 import java.time.Duration;
 import java.util.ArrayDeque;

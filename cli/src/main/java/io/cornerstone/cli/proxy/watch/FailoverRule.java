@@ -2,7 +2,7 @@ package io.cornerstone.cli.proxy.watch;
 
 import io.cornerstone.cli.proxy.upstream.Wire;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.grpc.Status;
 
 /**

@@ -3,8 +3,8 @@ package io.cornerstone.cli.proxy.watch;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.cli.proxy.upstream.Span;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.WatchResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.cornerstone.cli.proxy.watch;
 
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;

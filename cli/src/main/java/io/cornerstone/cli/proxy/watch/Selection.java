@@ -1,9 +1,9 @@
 package io.cornerstone.cli.proxy.watch;
 
 import io.cornerstone.cli.proxy.upstream.Span;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchCreateRequest.FilterType;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchCreateRequest.FilterType;
 
 /**
  * Which events a watcher gets, and in which form.

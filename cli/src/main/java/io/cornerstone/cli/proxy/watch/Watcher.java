@@ -1,8 +1,8 @@
 package io.cornerstone.cli.proxy.watch;
 
 import io.cornerstone.cli.proxy.upstream.Span;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

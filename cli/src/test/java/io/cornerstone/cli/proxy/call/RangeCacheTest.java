@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.cli.proxy.upstream.Caller;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

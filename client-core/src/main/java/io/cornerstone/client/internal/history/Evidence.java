@@ -1,17 +1,17 @@
 package io.cornerstone.client.internal.history;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.DeleteRangeRequest;
-import io.cornerstone.protocol.DeleteRangeResponse;
-import io.cornerstone.protocol.LeaseGrantResponse;
-import io.cornerstone.protocol.LeaseKeepAliveResponse;
-import io.cornerstone.protocol.PutResponse;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.TxnRequest;
-import io.cornerstone.protocol.TxnResponse;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.DeleteRangeResponse;
+import io.cornerstone.protocol.wire.LeaseGrantResponse;
+import io.cornerstone.protocol.wire.LeaseKeepAliveResponse;
+import io.cornerstone.protocol.wire.PutResponse;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.TxnRequest;
+import io.cornerstone.protocol.wire.TxnResponse;
 import java.util.List;
 
 /** Extracts what a call shows about the history of the cluster. */

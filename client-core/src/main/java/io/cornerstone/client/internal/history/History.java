@@ -1,6 +1,6 @@
 package io.cornerstone.client.internal.history;
 
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.cornerstone.client.internal.history;
 import com.google.protobuf.MessageLite;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.history.HistoryTracker.Verdict;
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

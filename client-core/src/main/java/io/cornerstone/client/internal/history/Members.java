@@ -1,8 +1,8 @@
 package io.cornerstone.client.internal.history;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.StatusResponse;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.StatusResponse;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.cornerstone.client.internal.lease;
 
 import io.cornerstone.client.internal.transport.MessageStream;
-import io.cornerstone.protocol.LeaseKeepAliveRequest;
-import io.cornerstone.protocol.LeaseKeepAliveResponse;
+import io.cornerstone.protocol.wire.LeaseKeepAliveRequest;
+import io.cornerstone.protocol.wire.LeaseKeepAliveResponse;
 
 /**
  * Finds out whether a stream of keep-alives ends at etcd's gRPC proxy. Runs on the client loop.

@@ -4,8 +4,8 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.internal.transport.CallSpec;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.internal.text.Log;
-import io.cornerstone.protocol.ClusterGrpc;
-import io.cornerstone.protocol.MemberListRequest;
+import io.cornerstone.protocol.wire.ClusterGrpc;
+import io.cornerstone.protocol.wire.MemberListRequest;
 import java.util.Optional;
 
 /**

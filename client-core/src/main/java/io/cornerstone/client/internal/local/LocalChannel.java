@@ -1,7 +1,7 @@
 package io.cornerstone.client.internal.local;
 
 import io.cornerstone.client.internal.callback.SerialTasks;
-import io.cornerstone.protocol.KVGrpc;
+import io.cornerstone.protocol.wire.KVGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;

@@ -1,11 +1,11 @@
 package io.cornerstone.client.internal.retry;
 
 import com.google.protobuf.MessageLite;
-import io.cornerstone.protocol.DeleteRangeRequest;
-import io.cornerstone.protocol.ProclaimRequest;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.ProclaimRequest;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.TxnRequest;
 import java.util.List;
 
 /** Bounds the response to a request that asks for no keys and no values. */

@@ -10,18 +10,18 @@ import io.cornerstone.client.cluster.MemberListResult;
 import io.cornerstone.client.internal.transport.CallSpec;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.KvWire;
-import io.cornerstone.protocol.ClusterGrpc;
-import io.cornerstone.protocol.MemberAddRequest;
-import io.cornerstone.protocol.MemberAddResponse;
-import io.cornerstone.protocol.MemberListRequest;
-import io.cornerstone.protocol.MemberListResponse;
-import io.cornerstone.protocol.MemberPromoteRequest;
-import io.cornerstone.protocol.MemberPromoteResponse;
-import io.cornerstone.protocol.MemberRemoveRequest;
-import io.cornerstone.protocol.MemberRemoveResponse;
-import io.cornerstone.protocol.MemberUpdateRequest;
-import io.cornerstone.protocol.MemberUpdateResponse;
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.ClusterGrpc;
+import io.cornerstone.protocol.wire.MemberAddRequest;
+import io.cornerstone.protocol.wire.MemberAddResponse;
+import io.cornerstone.protocol.wire.MemberListRequest;
+import io.cornerstone.protocol.wire.MemberListResponse;
+import io.cornerstone.protocol.wire.MemberPromoteRequest;
+import io.cornerstone.protocol.wire.MemberPromoteResponse;
+import io.cornerstone.protocol.wire.MemberRemoveRequest;
+import io.cornerstone.protocol.wire.MemberRemoveResponse;
+import io.cornerstone.protocol.wire.MemberUpdateRequest;
+import io.cornerstone.protocol.wire.MemberUpdateResponse;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -105,12 +105,12 @@ public record GrpcCluster(Transport transport, Duration timeout) implements Clus
   }
 
   private static MemberListResult listed(
-      ResponseHeader answered, List<io.cornerstone.protocol.Member> members) {
+      ResponseHeader answered, List<io.cornerstone.protocol.wire.Member> members) {
     Header header = KvWire.header(answered);
     return new MemberListResult(header, members.stream().map(GrpcCluster::member).toList());
   }
 
-  private static Member member(io.cornerstone.protocol.Member member) {
+  private static Member member(io.cornerstone.protocol.wire.Member member) {
     return new Member(
         member.getID(),
         member.getName(),

@@ -12,11 +12,11 @@ import io.cornerstone.client.internal.wire.KvWire;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lock.LockResult;
 import io.cornerstone.client.lock.LockService;
-import io.cornerstone.protocol.LockGrpc;
-import io.cornerstone.protocol.LockRequest;
-import io.cornerstone.protocol.LockResponse;
-import io.cornerstone.protocol.UnlockRequest;
-import io.cornerstone.protocol.UnlockResponse;
+import io.cornerstone.protocol.wire.LockGrpc;
+import io.cornerstone.protocol.wire.LockRequest;
+import io.cornerstone.protocol.wire.LockResponse;
+import io.cornerstone.protocol.wire.UnlockRequest;
+import io.cornerstone.protocol.wire.UnlockResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

@@ -3,7 +3,7 @@ package io.cornerstone.client.internal.transport;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.protocol.StatusCode;
-import io.cornerstone.protocol.StatusResponse;
+import io.cornerstone.protocol.wire.StatusResponse;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,12 +2,12 @@ package io.cornerstone.client.internal.transport;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.client.internal.retry.Failure;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.MaintenanceGrpc;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.StatusRequest;
-import io.cornerstone.protocol.StatusResponse;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.MaintenanceGrpc;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.StatusRequest;
+import io.cornerstone.protocol.wire.StatusResponse;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;

@@ -1,7 +1,7 @@
 package io.cornerstone.client.internal.watch;
 
 import io.cornerstone.client.internal.scan.JoinBudget;
-import io.cornerstone.protocol.Event;
+import io.cornerstone.protocol.wire.Event;
 import java.util.ArrayList;
 import java.util.List;
 

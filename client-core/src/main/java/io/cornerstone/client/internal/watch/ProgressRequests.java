@@ -3,7 +3,7 @@ package io.cornerstone.client.internal.watch;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.transport.ConnectionCheck;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.StatusResponse;
+import io.cornerstone.protocol.wire.StatusResponse;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.regex.Matcher;

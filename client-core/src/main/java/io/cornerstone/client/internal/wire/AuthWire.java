@@ -5,10 +5,10 @@ import io.cornerstone.client.auth.AuthStatusResult;
 import io.cornerstone.client.auth.NamesResult;
 import io.cornerstone.client.auth.Permission;
 import io.cornerstone.client.auth.PermissionsResult;
-import io.cornerstone.protocol.AuthRoleGetResponse;
-import io.cornerstone.protocol.AuthStatusResponse;
-import io.cornerstone.protocol.Permission.Type;
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.AuthRoleGetResponse;
+import io.cornerstone.protocol.wire.AuthStatusResponse;
+import io.cornerstone.protocol.wire.Permission.Type;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import java.util.List;
 
 /** Converts users, roles and permissions. */
@@ -30,21 +30,21 @@ public final class AuthWire {
         answer.getPermList().stream().map(AuthWire::permission).toList());
   }
 
-  public static io.cornerstone.protocol.Permission permission(Permission permission) {
+  public static io.cornerstone.protocol.wire.Permission permission(Permission permission) {
     Type type =
         switch (permission.access()) {
           case READ -> Type.READ;
           case WRITE -> Type.WRITE;
           case READ_WRITE -> Type.READWRITE;
         };
-    return io.cornerstone.protocol.Permission.newBuilder()
+    return io.cornerstone.protocol.wire.Permission.newBuilder()
         .setPermType(type)
         .setKey(ByteStrings.of(permission.range().key()))
         .setRangeEnd(ByteStrings.of(permission.range().rangeEnd()))
         .build();
   }
 
-  private static Permission permission(io.cornerstone.protocol.Permission granted) {
+  private static Permission permission(io.cornerstone.protocol.wire.Permission granted) {
     Permission.Access access =
         switch (granted.getPermType()) {
           case READ -> Permission.Access.READ;

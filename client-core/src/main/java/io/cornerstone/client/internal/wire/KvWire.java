@@ -12,13 +12,13 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.protocol.DeleteRangeRequest;
-import io.cornerstone.protocol.DeleteRangeResponse;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.PutResponse;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.DeleteRangeResponse;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.PutResponse;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +83,7 @@ public final class KvWire {
         header(response.getHeader()), response.getDeleted(), keyValues(response.getPrevKvsList()));
   }
 
-  public static KeyValue keyValue(io.cornerstone.protocol.KeyValue kv) {
+  public static KeyValue keyValue(io.cornerstone.protocol.wire.KeyValue kv) {
     return new KeyValue(
         ByteStrings.from(kv.getKey()),
         ByteStrings.from(kv.getValue()),
@@ -106,7 +106,7 @@ public final class KvWire {
     return ByteStrings.of(range.rangeEnd());
   }
 
-  private static List<KeyValue> keyValues(List<io.cornerstone.protocol.KeyValue> kvs) {
+  private static List<KeyValue> keyValues(List<io.cornerstone.protocol.wire.KeyValue> kvs) {
     if (kvs.isEmpty()) {
       return List.of();
     }
@@ -114,7 +114,7 @@ public final class KvWire {
       return List.of(keyValue(kvs.get(0)));
     }
     List<KeyValue> result = new ArrayList<>(kvs.size());
-    for (io.cornerstone.protocol.KeyValue kv : kvs) {
+    for (io.cornerstone.protocol.wire.KeyValue kv : kvs) {
       result.add(keyValue(kv));
     }
     return List.copyOf(result);

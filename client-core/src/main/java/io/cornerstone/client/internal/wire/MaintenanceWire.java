@@ -5,14 +5,14 @@ import io.cornerstone.client.maintenance.AlarmsResult;
 import io.cornerstone.client.maintenance.DowngradeResult;
 import io.cornerstone.client.maintenance.HashResult;
 import io.cornerstone.client.maintenance.StatusResult;
-import io.cornerstone.protocol.AlarmMember;
-import io.cornerstone.protocol.AlarmRequest;
-import io.cornerstone.protocol.AlarmResponse;
-import io.cornerstone.protocol.AlarmType;
-import io.cornerstone.protocol.DowngradeResponse;
-import io.cornerstone.protocol.HashKVResponse;
-import io.cornerstone.protocol.HashResponse;
-import io.cornerstone.protocol.StatusResponse;
+import io.cornerstone.protocol.wire.AlarmMember;
+import io.cornerstone.protocol.wire.AlarmRequest;
+import io.cornerstone.protocol.wire.AlarmResponse;
+import io.cornerstone.protocol.wire.AlarmType;
+import io.cornerstone.protocol.wire.DowngradeResponse;
+import io.cornerstone.protocol.wire.HashKVResponse;
+import io.cornerstone.protocol.wire.HashResponse;
+import io.cornerstone.protocol.wire.StatusResponse;
 import java.util.List;
 
 /** Converts the messages of the maintenance service. */

@@ -5,12 +5,12 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.OpResult;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.TxnResult;
-import io.cornerstone.protocol.Compare.CompareResult;
-import io.cornerstone.protocol.Compare.CompareTarget;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.ResponseOp;
-import io.cornerstone.protocol.TxnRequest;
-import io.cornerstone.protocol.TxnResponse;
+import io.cornerstone.protocol.wire.Compare.CompareResult;
+import io.cornerstone.protocol.wire.Compare.CompareTarget;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.ResponseOp;
+import io.cornerstone.protocol.wire.TxnRequest;
+import io.cornerstone.protocol.wire.TxnResponse;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -74,12 +74,12 @@ public final class TxnWire {
     };
   }
 
-  private static io.cornerstone.protocol.Compare compare(Compare compare) {
+  private static io.cornerstone.protocol.wire.Compare compare(Compare compare) {
     if (compare instanceof Compare.Absolute absolute) {
       return compare(absolute.compare());
     }
-    io.cornerstone.protocol.Compare.Builder request =
-        io.cornerstone.protocol.Compare.newBuilder()
+    io.cornerstone.protocol.wire.Compare.Builder request =
+        io.cornerstone.protocol.wire.Compare.newBuilder()
             .setKey(ByteStrings.of(compare.range().key()))
             .setRangeEnd(KvWire.end(compare.range()))
             .setResult(relation(compare.relation()));

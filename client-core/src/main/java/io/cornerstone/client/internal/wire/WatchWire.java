@@ -4,11 +4,11 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.WatchEvent;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.WatchCancelRequest;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchProgressRequest;
-import io.cornerstone.protocol.WatchRequest;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.WatchCancelRequest;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchProgressRequest;
+import io.cornerstone.protocol.wire.WatchRequest;
 import java.util.Optional;
 
 /** Converts watch requests and events. */

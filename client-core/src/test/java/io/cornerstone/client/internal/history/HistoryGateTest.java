@@ -4,7 +4,7 @@ import static io.cornerstone.client.internal.history.FakeMembers.header;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.FakeEnv;
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

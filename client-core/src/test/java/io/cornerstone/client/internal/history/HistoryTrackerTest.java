@@ -4,9 +4,9 @@ import static io.cornerstone.client.internal.history.FakeMembers.header;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.FakeEnv;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

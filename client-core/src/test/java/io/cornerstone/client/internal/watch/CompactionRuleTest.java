@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.internal.wire.WatchOptions;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.WatchResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,10 +1,10 @@
 package io.cornerstone.client.internal.watch;
 
 import io.cornerstone.client.watch.WatchEnd;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.ResponseHeader;
-import io.cornerstone.protocol.WatchCreateRequest;
-import io.cornerstone.protocol.WatchRequest;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.ResponseHeader;
+import io.cornerstone.protocol.wire.WatchCreateRequest;
+import io.cornerstone.protocol.wire.WatchRequest;
 import java.util.ArrayList;
 import java.util.List;
 

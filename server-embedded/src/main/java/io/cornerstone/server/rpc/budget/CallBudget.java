@@ -1,7 +1,7 @@
 package io.cornerstone.server.rpc.budget;
 
-import io.cornerstone.protocol.ElectionGrpc;
-import io.cornerstone.protocol.LockGrpc;
+import io.cornerstone.protocol.wire.ElectionGrpc;
+import io.cornerstone.protocol.wire.LockGrpc;
 import io.cornerstone.server.env.ClientMemory;
 import io.cornerstone.server.env.ClientMemory.Use;
 import io.cornerstone.server.env.MemoryBudget;

@@ -2,9 +2,9 @@ package io.cornerstone.server.rpc.budget;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.LeaseGrpc;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.LeaseGrpc;
+import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.rpc.caller.Callers;
 import io.cornerstone.server.rpc.check.TxnShape;

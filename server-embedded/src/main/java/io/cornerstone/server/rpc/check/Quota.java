@@ -1,8 +1,8 @@
 package io.cornerstone.server.rpc.check;
 
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.server.member.MemberApi;
 import java.util.List;
 

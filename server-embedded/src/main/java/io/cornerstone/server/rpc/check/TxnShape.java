@@ -1,8 +1,8 @@
 package io.cornerstone.server.rpc.check;
 
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.RequestOp.RequestCase;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.RequestOp.RequestCase;
+import io.cornerstone.protocol.wire.TxnRequest;
 import java.util.List;
 import java.util.function.Predicate;
 

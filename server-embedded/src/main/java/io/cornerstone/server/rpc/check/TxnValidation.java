@@ -1,13 +1,13 @@
 package io.cornerstone.server.rpc.check;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Compare;
-import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.RefusedException;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.RequestOp.RequestCase;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.Compare;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.RequestOp.RequestCase;
+import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.server.mvcc.KeyRange;
 import io.cornerstone.server.mvcc.KeyRanges;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.cornerstone.server.rpc.lock;
 
-import io.cornerstone.protocol.CampaignRequest;
-import io.cornerstone.protocol.CampaignResponse;
-import io.cornerstone.protocol.ElectionGrpc;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.LeaderKey;
-import io.cornerstone.protocol.LeaderRequest;
-import io.cornerstone.protocol.LeaderResponse;
-import io.cornerstone.protocol.ProclaimRequest;
-import io.cornerstone.protocol.ProclaimResponse;
 import io.cornerstone.protocol.RefusedException;
-import io.cornerstone.protocol.ResignRequest;
-import io.cornerstone.protocol.ResignResponse;
+import io.cornerstone.protocol.wire.CampaignRequest;
+import io.cornerstone.protocol.wire.CampaignResponse;
+import io.cornerstone.protocol.wire.ElectionGrpc;
+import io.cornerstone.protocol.wire.LeaderKey;
+import io.cornerstone.protocol.wire.LeaderRequest;
+import io.cornerstone.protocol.wire.LeaderResponse;
+import io.cornerstone.protocol.wire.ProclaimRequest;
+import io.cornerstone.protocol.wire.ProclaimResponse;
+import io.cornerstone.protocol.wire.ResignRequest;
+import io.cornerstone.protocol.wire.ResignResponse;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.cornerstone.server.rpc.call.Statuses;

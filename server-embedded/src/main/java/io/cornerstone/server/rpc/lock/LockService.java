@@ -1,10 +1,10 @@
 package io.cornerstone.server.rpc.lock;
 
-import io.cornerstone.protocol.LockGrpc;
-import io.cornerstone.protocol.LockRequest;
-import io.cornerstone.protocol.LockResponse;
-import io.cornerstone.protocol.UnlockRequest;
-import io.cornerstone.protocol.UnlockResponse;
+import io.cornerstone.protocol.wire.LockGrpc;
+import io.cornerstone.protocol.wire.LockRequest;
+import io.cornerstone.protocol.wire.LockResponse;
+import io.cornerstone.protocol.wire.UnlockRequest;
+import io.cornerstone.protocol.wire.UnlockResponse;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.rpc.call.Statuses;
 import io.cornerstone.server.rpc.call.UnaryCall;

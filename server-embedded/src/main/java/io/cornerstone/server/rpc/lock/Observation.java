@@ -1,12 +1,12 @@
 package io.cornerstone.server.rpc.lock;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.Event.EventType;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.LeaderResponse;
-import io.cornerstone.protocol.WatchCreateRequest.FilterType;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.Event.EventType;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.LeaderResponse;
+import io.cornerstone.protocol.wire.WatchCreateRequest.FilterType;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.RangeResult;

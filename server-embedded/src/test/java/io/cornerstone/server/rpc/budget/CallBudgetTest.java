@@ -4,8 +4,8 @@ import static io.cornerstone.server.rpc.budget.ResponseBudgetTest.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.LockGrpc;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.LockGrpc;
 import io.cornerstone.server.env.ClientMemory;
 import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.Metadata;

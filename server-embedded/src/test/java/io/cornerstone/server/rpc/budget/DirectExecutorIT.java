@@ -3,9 +3,9 @@ package io.cornerstone.server.rpc.budget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.PutResponse;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.PutResponse;
 import io.cornerstone.server.peer.AcceptGate;
 import io.cornerstone.server.peer.EventLoops;
 import io.cornerstone.server.rpc.RpcServices;

@@ -3,9 +3,9 @@ package io.cornerstone.server.rpc.budget;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.ResponseHeader;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.ResponseHeader;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.grpc.Drainable;
 import java.io.ByteArrayOutputStream;

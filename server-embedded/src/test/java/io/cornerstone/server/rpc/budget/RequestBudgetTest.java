@@ -5,12 +5,12 @@ import static io.cornerstone.server.rpc.budget.ResponseBudgetTest.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.LockGrpc;
-import io.cornerstone.protocol.LockRequest;
-import io.cornerstone.protocol.PutRequest;
-import io.cornerstone.protocol.WatchGrpc;
-import io.cornerstone.protocol.WatchRequest;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.LockGrpc;
+import io.cornerstone.protocol.wire.LockRequest;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.WatchGrpc;
+import io.cornerstone.protocol.wire.WatchRequest;
 import io.cornerstone.server.env.ClientMemory.Use;
 import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.Context;

@@ -4,9 +4,9 @@ import static io.cornerstone.server.rpc.budget.ResponseBudgetTest.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeResponse;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeResponse;
 import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

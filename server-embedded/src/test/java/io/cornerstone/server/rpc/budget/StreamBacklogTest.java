@@ -5,9 +5,9 @@ import static io.cornerstone.server.rpc.budget.ResponseBudgetTest.connect;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.protocol.WatchGrpc;
-import io.cornerstone.protocol.WatchRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.WatchGrpc;
+import io.cornerstone.protocol.wire.WatchRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

@@ -3,12 +3,12 @@ package io.cornerstone.server.rpc.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.DeleteRangeRequest;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.PutRequest;
 import io.cornerstone.protocol.RefusedException;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.TxnRequest;
+import io.cornerstone.protocol.wire.DeleteRangeRequest;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.TxnRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package io.cornerstone.testkit.simulation.internal.etcd;
 
-import io.cornerstone.protocol.KVGrpc;
-import io.cornerstone.protocol.LeaseGrpc;
-import io.cornerstone.protocol.WatchGrpc;
+import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.LeaseGrpc;
+import io.cornerstone.protocol.wire.WatchGrpc;
 import io.cornerstone.server.member.MemberApi;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

@@ -1,7 +1,7 @@
 package io.cornerstone.testkit.simulation.internal.etcd;
 
-import io.cornerstone.protocol.LeaseKeepAliveResponse;
-import io.cornerstone.protocol.LeaseRevokeRequest;
+import io.cornerstone.protocol.wire.LeaseKeepAliveResponse;
+import io.cornerstone.protocol.wire.LeaseRevokeRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.MemberApi;

@@ -1,14 +1,14 @@
 package io.cornerstone.testkit.simulation.internal.etcd;
 
 import com.google.protobuf.CodedInputStream;
-import io.cornerstone.protocol.KeyValue;
-import io.cornerstone.protocol.RangeRequest;
-import io.cornerstone.protocol.RangeRequest.SortTarget;
-import io.cornerstone.protocol.RangeResponse;
-import io.cornerstone.protocol.RequestOp;
-import io.cornerstone.protocol.ResponseOp;
-import io.cornerstone.protocol.TxnRequest;
-import io.cornerstone.protocol.TxnResponse;
+import io.cornerstone.protocol.wire.KeyValue;
+import io.cornerstone.protocol.wire.RangeRequest;
+import io.cornerstone.protocol.wire.RangeRequest.SortTarget;
+import io.cornerstone.protocol.wire.RangeResponse;
+import io.cornerstone.protocol.wire.RequestOp;
+import io.cornerstone.protocol.wire.ResponseOp;
+import io.cornerstone.protocol.wire.TxnRequest;
+import io.cornerstone.protocol.wire.TxnResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

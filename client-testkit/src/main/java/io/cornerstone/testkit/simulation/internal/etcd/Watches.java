@@ -1,8 +1,8 @@
 package io.cornerstone.testkit.simulation.internal.etcd;
 
-import io.cornerstone.protocol.Event;
-import io.cornerstone.protocol.WatchRequest;
-import io.cornerstone.protocol.WatchResponse;
+import io.cornerstone.protocol.wire.Event;
+import io.cornerstone.protocol.wire.WatchRequest;
+import io.cornerstone.protocol.wire.WatchResponse;
 import java.io.IOException;
 
 /** The differences of one watch stream. The member knows watcher n as n + 1, since 0 is no id. */

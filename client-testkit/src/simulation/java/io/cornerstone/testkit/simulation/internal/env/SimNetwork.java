@@ -1,9 +1,9 @@
 package io.cornerstone.testkit.simulation.internal.env;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.LeaseTimeToLiveResponse;
-import io.cornerstone.protocol.MemberPromoteResponse;
 import io.cornerstone.protocol.batch.Wakeups;
+import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
+import io.cornerstone.protocol.wire.MemberPromoteResponse;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.PeerHandler;
