@@ -42,7 +42,8 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(
             resideInAPackage("io.cornerstone.server..")
-                .and(not(resideInAPackage("io.cornerstone.server"))))
+                .and(not(resideInAPackage("io.cornerstone.server")))
+                .and(not(resideInAPackage("io.cornerstone.server.refusal"))))
         .because("the server's public API is its root package")
         .check(CLASSES);
   }

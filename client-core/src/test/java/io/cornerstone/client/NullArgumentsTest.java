@@ -19,7 +19,6 @@ import io.cornerstone.client.view.Namespace;
 import io.cornerstone.client.view.RevisionGuard;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -97,8 +96,7 @@ class NullArgumentsTest {
   }
 
   private static Stream<Executable> executables() {
-    return Stream.concat(
-            PublicApi.types().stream(), Stream.of(EtcdError.class, RefusedException.class))
+    return Stream.concat(PublicApi.types().stream(), Stream.of(EtcdError.class))
         .flatMap(
             type ->
                 Stream.concat(

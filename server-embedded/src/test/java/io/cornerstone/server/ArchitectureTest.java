@@ -37,7 +37,7 @@ class ArchitectureTest {
   /**
    * A package and those that it may use.
    *
-   * @param uses package names; {@code env} may be used by all
+   * @param uses package names; {@code refusal} and {@code env} may be used by all
    */
   private record Layer(String name, List<String> uses) {
     static Layer of(String name, String... uses) {
@@ -168,12 +168,14 @@ class ArchitectureTest {
           Layer.of("mvcc", "raft"),
           Layer.of("raft"),
           Layer.of("bolt"),
+          Layer.of("refusal"),
           Layer.of("env"));
 
   @Test
   void packagesUseOnlyWhatTheMapAllows() {
     for (Layer layer : MAP) {
-      final List<String> allowed = new ArrayList<>(List.of(layer.packages(), SERVER + ".env.."));
+      final List<String> allowed =
+          new ArrayList<>(List.of(layer.packages(), SERVER + ".refusal", SERVER + ".env.."));
       layer.uses().forEach(used -> allowed.add(SERVER + "." + used + ".."));
       if (layer.name().equals("boot")) {
         allowed.add(SERVER); // The configuration.
@@ -215,7 +217,7 @@ class ArchitectureTest {
   }
 
   private static void pure(String name, String... seen) {
-    String[] allowed = new String[seen.length + 6];
+    String[] allowed = new String[seen.length + 7];
     for (int i = 0; i < seen.length; i++) {
       allowed[i] = SERVER + "." + seen[i] + "..";
     }
@@ -225,6 +227,7 @@ class ArchitectureTest {
     allowed[seen.length + 3] = "io.cornerstone.protocol..";
     allowed[seen.length + 4] = "org.jspecify..";
     allowed[seen.length + 5] = "com.google.errorprone.annotations..";
+    allowed[seen.length + 6] = SERVER + ".refusal";
     classes()
         .that()
         .resideInAPackage(SERVER + "." + name + "..")

@@ -1,8 +1,8 @@
 package io.cornerstone.cli.v2;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.http.HttpExtension;
+import io.cornerstone.server.refusal.RefusedException;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;

@@ -5,10 +5,10 @@ import io.cornerstone.cli.v2.tree.V2Error;
 import io.cornerstone.cli.v2.tree.V2Exception;
 import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.text.Log;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.http.HttpCall;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.ReadAllowance;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 

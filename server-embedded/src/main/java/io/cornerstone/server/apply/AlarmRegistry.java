@@ -3,7 +3,6 @@ package io.cornerstone.server.apply;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.AlarmMember;
 import io.cornerstone.protocol.wire.AlarmRequest;
 import io.cornerstone.protocol.wire.AlarmResponse;
@@ -11,6 +10,7 @@ import io.cornerstone.protocol.wire.AlarmType;
 import io.cornerstone.protocol.wire.RequestOp;
 import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.server.mvcc.Engine;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 

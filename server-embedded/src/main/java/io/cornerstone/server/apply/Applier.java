@@ -6,7 +6,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.AlarmMember;
 import io.cornerstone.protocol.wire.AlarmRequest;
 import io.cornerstone.protocol.wire.CompactionRequest;
@@ -41,6 +40,7 @@ import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.cornerstone.server.mvcc.ReadAllowance;
 import io.cornerstone.server.raft.LogPosition;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.List;
 import java.util.SortedSet;
 

@@ -1,10 +1,10 @@
 package io.cornerstone.server.apply;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.AlarmRequest;
 import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.auth.Identity;
+import io.cornerstone.server.refusal.RefusedException;
 
 /** Checks whether the sender of a command may run commands of its kind. */
 final class CommandAccess {

@@ -2,7 +2,6 @@ package io.cornerstone.server.apply;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.protocol.wire.PutResponse;
@@ -10,6 +9,7 @@ import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.env.Invariant;
 import io.cornerstone.server.lease.Lessor;
 import io.cornerstone.server.mvcc.MvccStore;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.Optional;
 
 /** Validation and execution of puts, standalone or inside a transaction. */

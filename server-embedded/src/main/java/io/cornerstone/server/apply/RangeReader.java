@@ -9,7 +9,8 @@ import io.cornerstone.server.mvcc.RangeResult;
  */
 interface RangeReader {
   /**
-   * @throws io.cornerstone.protocol.RefusedException COMPACTED, FUTURE_REV or INVALID_SORT_OPTION
+   * @throws io.cornerstone.server.refusal.RefusedException COMPACTED, FUTURE_REV or
+   *     INVALID_SORT_OPTION
    */
   RangeResult range(RangeRequest request);
 }

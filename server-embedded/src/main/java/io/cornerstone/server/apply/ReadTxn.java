@@ -1,7 +1,6 @@
 package io.cornerstone.server.apply;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.protocol.wire.RequestOp;
 import io.cornerstone.protocol.wire.TxnRequest;
@@ -9,6 +8,7 @@ import io.cornerstone.protocol.wire.TxnResponse;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.cornerstone.server.mvcc.ReadAllowance;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.List;
 
 /** Executes a read-only transaction at one revision. Any thread. */

@@ -2,7 +2,6 @@ package io.cornerstone.server.apply;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.DeleteRangeRequest;
 import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.protocol.wire.RequestOp;
@@ -10,6 +9,7 @@ import io.cornerstone.server.lease.Lessor;
 import io.cornerstone.server.mvcc.KeyRange;
 import io.cornerstone.server.mvcc.KeyRanges;
 import io.cornerstone.server.mvcc.MvccStore;
+import io.cornerstone.server.refusal.RefusedException;
 
 /**
  * Validates all operations of a transaction before its first write, because writes cannot be rolled

@@ -5,7 +5,6 @@ import static io.cornerstone.server.auth.AccessState.refuseIf;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.AuthDisableResponse;
 import io.cornerstone.protocol.wire.AuthEnableResponse;
 import io.cornerstone.protocol.wire.AuthUserAddRequest;
@@ -22,6 +21,7 @@ import io.cornerstone.protocol.wire.AuthenticateResponse;
 import io.cornerstone.protocol.wire.Role;
 import io.cornerstone.protocol.wire.User;
 import io.cornerstone.server.mvcc.Engine;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;

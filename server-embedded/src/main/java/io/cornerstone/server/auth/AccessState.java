@@ -2,7 +2,6 @@ package io.cornerstone.server.auth;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.AuthRoleGetResponse;
 import io.cornerstone.protocol.wire.AuthRoleListResponse;
 import io.cornerstone.protocol.wire.AuthStatusResponse;
@@ -10,6 +9,7 @@ import io.cornerstone.protocol.wire.AuthUserGetResponse;
 import io.cornerstone.protocol.wire.AuthUserListResponse;
 import io.cornerstone.protocol.wire.Permission;
 import io.cornerstone.protocol.wire.Role;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;

@@ -15,7 +15,8 @@ import java.util.Set;
 /**
  * Checks the operations of one caller against one {@link AccessState}. An operation passes the same
  * check on its own and at any depth of a transaction. A transaction needs the rights for both
- * branches, whichever runs. Failed checks throw {@link io.cornerstone.protocol.RefusedException}.
+ * branches, whichever runs. Failed checks throw {@link
+ * io.cornerstone.server.refusal.RefusedException}.
  *
  * <p>An instance serves one request, and is used before that request changes any lease.
  */

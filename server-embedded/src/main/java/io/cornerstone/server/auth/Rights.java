@@ -2,10 +2,10 @@ package io.cornerstone.server.auth;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.Permission;
 import io.cornerstone.server.mvcc.KeyRange;
 import io.cornerstone.server.mvcc.KeyRanges;
+import io.cornerstone.server.refusal.RefusedException;
 
 /** The keys that a user may read and write. Immutable. */
 public final class Rights {

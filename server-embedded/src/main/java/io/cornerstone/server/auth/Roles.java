@@ -5,7 +5,6 @@ import static io.cornerstone.server.auth.AccessState.refuseIf;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.AuthRoleAddRequest;
 import io.cornerstone.protocol.wire.AuthRoleAddResponse;
 import io.cornerstone.protocol.wire.AuthRoleDeleteRequest;
@@ -16,6 +15,7 @@ import io.cornerstone.protocol.wire.AuthRoleRevokePermissionRequest;
 import io.cornerstone.protocol.wire.AuthRoleRevokePermissionResponse;
 import io.cornerstone.protocol.wire.Permission;
 import io.cornerstone.protocol.wire.Role;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

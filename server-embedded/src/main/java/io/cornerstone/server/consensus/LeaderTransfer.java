@@ -1,10 +1,10 @@
 package io.cornerstone.server.consensus;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.raft.RaftStatus;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.replica.Replica;
 import io.cornerstone.server.request.OpenCalls;
 import java.time.Duration;

@@ -2,12 +2,12 @@ package io.cornerstone.server.consensus;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.apply.Command;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.Clock;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.replica.Replica;
 import io.cornerstone.server.request.OpenRequests;
 import io.cornerstone.server.request.Proposal;

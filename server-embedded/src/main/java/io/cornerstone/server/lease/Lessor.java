@@ -2,8 +2,8 @@ package io.cornerstone.server.lease;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.env.Invariant;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

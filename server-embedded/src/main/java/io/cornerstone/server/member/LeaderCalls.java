@@ -1,10 +1,10 @@
 package io.cornerstone.server.member;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.raft.RaftStatus;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.request.OpenCalls;
 import java.time.Duration;
 import java.util.ArrayList;

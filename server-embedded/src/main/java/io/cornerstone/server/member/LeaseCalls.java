@@ -1,7 +1,6 @@
 package io.cornerstone.server.member;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.LeaseCheckpoint;
 import io.cornerstone.protocol.wire.LeaseCheckpointRequest;
 import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
@@ -14,6 +13,7 @@ import io.cornerstone.server.env.Meter;
 import io.cornerstone.server.lease.Lessor;
 import io.cornerstone.server.peer.PeerNetwork;
 import io.cornerstone.server.raft.RaftStatus;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.replica.ApplyLoop;
 import io.cornerstone.server.replica.PendingRenewals;
 import io.cornerstone.server.request.OpenCalls;

@@ -28,8 +28,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The operations of a running member, for its services. Every method may be called on any thread
  * and never blocks. Futures complete on a thread of the member, so continuations must be short.
- * Refused calls fail with {@link io.cornerstone.protocol.RefusedException}. While access control is
- * on, calls with an {@link Identity} are refused unless that caller has the permissions.
+ * Refused calls fail with {@link io.cornerstone.server.refusal.RefusedException}. While access
+ * control is on, calls with an {@link Identity} are refused unless that caller has the permissions.
  */
 public interface MemberApi {
   /**

@@ -1,7 +1,6 @@
 package io.cornerstone.server.member;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.server.apply.Outcome;
@@ -10,6 +9,7 @@ import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.Meter;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.cornerstone.server.mvcc.ReadAllowance;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.replica.AppliedMeter;
 import io.cornerstone.server.replica.Replica;
 

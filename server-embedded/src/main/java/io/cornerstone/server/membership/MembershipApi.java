@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Changes the members of the cluster. Any thread; nothing blocks. Responses have no header, and
  * arrive when the change is in effect on this member. Refused changes fail with {@link
- * io.cornerstone.protocol.RefusedException}.
+ * io.cornerstone.server.refusal.RefusedException}.
  */
 public interface MembershipApi {
   /**

@@ -2,8 +2,8 @@ package io.cornerstone.server.membership;
 
 import io.cornerstone.internal.input.Endpoints;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.peer.SocketFiles;
+import io.cornerstone.server.refusal.RefusedException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.cornerstone.server.membership;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.peer.Connections;
+import io.cornerstone.server.refusal.RefusedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package io.cornerstone.server.mvcc;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.Event;
 import io.cornerstone.server.env.Invariant;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,11 +2,11 @@ package io.cornerstone.server.mvcc;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.Event;
 import io.cornerstone.protocol.wire.KeyValue;
 import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.env.Invariant;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

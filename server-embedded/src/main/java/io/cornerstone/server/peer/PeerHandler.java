@@ -58,14 +58,14 @@ public interface PeerHandler {
 
   /**
    * Renews a lease if this member is the leader. Fails with a {@link
-   * io.cornerstone.protocol.RefusedException}, which is NOT_LEADER on other members.
+   * io.cornerstone.server.refusal.RefusedException}, which is NOT_LEADER on other members.
    */
   CompletableFuture<Long> renewLease(long leaseId);
 
   /**
    * Returns a hash of this member's data up to a revision, or up to the latest one if 0. Fails with
-   * a {@link io.cornerstone.protocol.RefusedException} if the revision is compacted or not yet
-   * applied.
+   * a {@link io.cornerstone.server.refusal.RefusedException} if the revision is compacted or not
+   * yet applied.
    */
   CompletableFuture<PeerHash> hash(long revision);
 

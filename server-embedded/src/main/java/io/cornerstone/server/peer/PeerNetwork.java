@@ -69,7 +69,7 @@ public interface PeerNetwork extends AutoCloseable {
 
   /**
    * Asks the leader to promote a learner to voter. Fails with a {@link
-   * io.cornerstone.protocol.RefusedException} if the leader refuses, otherwise like {@link
+   * io.cornerstone.server.refusal.RefusedException} if the leader refuses, otherwise like {@link
    * #renewLease}.
    */
   default CompletableFuture<MemberPromoteResponse> promote(

@@ -1,7 +1,7 @@
 package io.cornerstone.server.request;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;

@@ -1,9 +1,9 @@
 package io.cornerstone.server.request;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.mvcc.Engine.ClosedEngineException;
 import io.cornerstone.server.mvcc.ReadAllowance;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

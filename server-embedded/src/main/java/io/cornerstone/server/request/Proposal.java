@@ -2,8 +2,8 @@ package io.cornerstone.server.request;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.apply.Outcome;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 

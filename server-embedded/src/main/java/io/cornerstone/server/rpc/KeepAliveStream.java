@@ -1,10 +1,10 @@
 package io.cornerstone.server.rpc;
 
 import io.cornerstone.internal.environment.Waiting;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.LeaseKeepAliveRequest;
 import io.cornerstone.protocol.wire.LeaseKeepAliveResponse;
 import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.rpc.call.Statuses;
 import io.cornerstone.server.rpc.caller.Callers;
 import io.grpc.SynchronizationContext;

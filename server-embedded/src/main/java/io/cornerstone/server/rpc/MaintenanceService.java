@@ -2,7 +2,6 @@ package io.cornerstone.server.rpc;
 
 import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.AlarmMember;
 import io.cornerstone.protocol.wire.AlarmRequest;
 import io.cornerstone.protocol.wire.AlarmResponse;
@@ -27,6 +26,7 @@ import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.KvHash;
 import io.cornerstone.server.raft.RaftStatus;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.rpc.call.Statuses;
 import io.cornerstone.server.rpc.call.UnaryCall;
 import io.cornerstone.server.rpc.caller.Callers;

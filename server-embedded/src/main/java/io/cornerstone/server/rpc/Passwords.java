@@ -2,7 +2,7 @@ package io.cornerstone.server.rpc;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.rpc.caller.Callers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,7 +1,6 @@
 package io.cornerstone.server.rpc;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.ResponseHeader;
 import io.cornerstone.protocol.wire.WatchGrpc;
 import io.cornerstone.protocol.wire.WatchRequest;
@@ -9,6 +8,7 @@ import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.rpc.budget.BatchUnwrapper;
 import io.cornerstone.server.rpc.budget.EventRoom;
 import io.cornerstone.server.rpc.budget.MessageBatch;

@@ -1,8 +1,8 @@
 package io.cornerstone.server.token;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.auth.Identity;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.Optional;
 
 /** Refuses every login and every token. Users can still be identified by client certificates. */

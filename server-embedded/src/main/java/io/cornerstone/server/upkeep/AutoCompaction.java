@@ -1,13 +1,13 @@
 package io.cornerstone.server.upkeep;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.CompactionRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.cornerstone.server.watch;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.MvccStore;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.watch.ClientStream.Offer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

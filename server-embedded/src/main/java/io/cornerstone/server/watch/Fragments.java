@@ -32,7 +32,7 @@ final class Fragments {
    * Sends the next fragment. After the last one, the watcher continues at the next revision.
    *
    * @param bytesMax limits the heap of the events, unless there is only one
-   * @throws io.cornerstone.protocol.RefusedException if the revision is compacted
+   * @throws io.cornerstone.server.refusal.RefusedException if the revision is compacted
    */
   Offer sendNext(MvccStore store, int bytesMax) {
     Piece piece = new Piece(store, bytesMax);

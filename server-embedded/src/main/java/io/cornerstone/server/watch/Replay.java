@@ -49,7 +49,7 @@ final class Replay {
    * but collects at least one revision.
    *
    * @return the last revision that was collected
-   * @throws io.cornerstone.protocol.RefusedException if a compaction overtakes the read
+   * @throws io.cornerstone.server.refusal.RefusedException if a compaction overtakes the read
    */
   long read(long from, long until) {
     try {

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.protocol.wire.MemberPromoteRequest;
 import io.cornerstone.protocol.wire.MemberRemoveRequest;
 import io.cornerstone.protocol.wire.MemberUpdateRequest;
 import io.cornerstone.server.mvcc.HeapEngine;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.AuthRoleAddRequest;
 import io.cornerstone.protocol.wire.AuthRoleGrantPermissionRequest;
 import io.cornerstone.protocol.wire.AuthUserAddRequest;
@@ -17,6 +16,7 @@ import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.protocol.wire.RequestOp;
 import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.server.mvcc.HeapEngine;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -3,8 +3,8 @@ package io.cornerstone.server.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.Permission;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.env.Meter;
 import io.cornerstone.server.raft.ClusterConfig;
 import io.cornerstone.server.raft.Envelope;
@@ -16,6 +15,7 @@ import io.cornerstone.server.raft.RaftCore;
 import io.cornerstone.server.raft.ReadState;
 import io.cornerstone.server.raft.SnapshotMeta;
 import io.cornerstone.server.raft.Tracer;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.request.PendingRead;
 import io.cornerstone.server.request.RequestIds;
 import java.time.Duration;

@@ -3,7 +3,6 @@ package io.cornerstone.server.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.peer.ClusterIntroduction;
@@ -12,6 +11,7 @@ import io.cornerstone.server.peer.PeerHandler;
 import io.cornerstone.server.peer.PeerHash;
 import io.cornerstone.server.peer.PeerNetwork;
 import io.cornerstone.server.raft.Message;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.snapshot.SnapshotSource;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.server.refusal.RefusedException;
 import org.junit.jupiter.api.Test;
 
 /**

@@ -10,13 +10,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.Event;
 import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.protocol.wire.RangeRequest.SortOrder;
 import io.cornerstone.protocol.wire.RangeRequest.SortTarget;
 import io.cornerstone.server.env.Invariant.InvariantViolation;
 import io.cornerstone.server.raft.LogPosition;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;

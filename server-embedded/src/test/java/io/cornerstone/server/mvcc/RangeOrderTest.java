@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.protocol.wire.RangeRequest.SortOrder;
 import io.cornerstone.protocol.wire.RangeRequest.SortTarget;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.stream.Collectors;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;

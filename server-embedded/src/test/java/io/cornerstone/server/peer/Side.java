@@ -2,7 +2,6 @@ package io.cornerstone.server.peer;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.protocol.wire.MemberPromoteResponse;
@@ -13,6 +12,7 @@ import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.http.SharedPort;
 import io.cornerstone.server.raft.Message;
 import io.cornerstone.server.raft.SnapshotMeta;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.snapshot.IncomingSnapshot;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureServerCredentials;

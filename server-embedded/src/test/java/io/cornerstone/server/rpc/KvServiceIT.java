@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.CompactionRequest;
 import io.cornerstone.protocol.wire.DeleteRangeRequest;
 import io.cornerstone.protocol.wire.DeleteRangeResponse;
@@ -20,6 +19,7 @@ import io.cornerstone.protocol.wire.RequestOp;
 import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.protocol.wire.TxnResponse;
 import io.cornerstone.server.member.MemberLimits;
+import io.cornerstone.server.refusal.RefusedException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;

@@ -6,7 +6,6 @@ import static io.cornerstone.server.rpc.RpcFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.LeaseGrantRequest;
 import io.cornerstone.protocol.wire.LeaseGrantResponse;
 import io.cornerstone.protocol.wire.LeaseGrpc;
@@ -20,6 +19,7 @@ import io.cornerstone.protocol.wire.LeaseTimeToLiveRequest;
 import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
 import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.member.MemberLimits;
+import io.cornerstone.server.refusal.RefusedException;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;

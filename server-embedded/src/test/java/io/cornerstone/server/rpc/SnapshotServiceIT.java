@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.MaintenanceGrpc;
 import io.cornerstone.protocol.wire.SnapshotRequest;
 import io.cornerstone.protocol.wire.SnapshotResponse;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.backup.SnapshotFile;
 import io.cornerstone.server.env.FileDisk;
+import io.cornerstone.server.refusal.RefusedException;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;

@@ -2,7 +2,6 @@ package io.cornerstone.server.sim;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.CompactionRequest;
 import io.cornerstone.protocol.wire.DeleteRangeRequest;
 import io.cornerstone.protocol.wire.PutRequest;
@@ -13,6 +12,7 @@ import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.mvcc.RangeResult;
 import io.cornerstone.server.raft.Role;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.sim;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,10 @@
 package io.cornerstone.server.rpc.call;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.apply.ResponseDroppedException;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.mvcc.ReadAllowance;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.version.NotCapableException;
 import io.grpc.Status;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.cornerstone.server.rpc.caller;
 
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -2,10 +2,10 @@ package io.cornerstone.server.rpc.caller;
 
 import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.server.auth.AccessState;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.member.MemberApi;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.rpc.call.Statuses;
 import io.grpc.Context;
 import io.grpc.Contexts;

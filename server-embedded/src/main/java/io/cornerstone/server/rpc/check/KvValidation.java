@@ -2,12 +2,12 @@ package io.cornerstone.server.rpc.check;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.DeleteRangeRequest;
 import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.protocol.wire.RangeRequest.SortOrder;
 import io.cornerstone.protocol.wire.RangeRequest.SortTarget;
+import io.cornerstone.server.refusal.RefusedException;
 
 /** Checks operations that can be validated without reading the store. */
 public final class KvValidation {

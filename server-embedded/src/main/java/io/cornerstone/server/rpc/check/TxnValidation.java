@@ -2,7 +2,6 @@ package io.cornerstone.server.rpc.check;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.Compare;
 import io.cornerstone.protocol.wire.DeleteRangeRequest;
 import io.cornerstone.protocol.wire.RequestOp;
@@ -10,6 +9,7 @@ import io.cornerstone.protocol.wire.RequestOp.RequestCase;
 import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.server.mvcc.KeyRange;
 import io.cornerstone.server.mvcc.KeyRanges;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;

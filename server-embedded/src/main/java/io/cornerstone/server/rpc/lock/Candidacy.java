@@ -2,7 +2,6 @@ package io.cornerstone.server.rpc.lock;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.Compare;
 import io.cornerstone.protocol.wire.Compare.CompareResult;
 import io.cornerstone.protocol.wire.Compare.CompareTarget;
@@ -18,6 +17,7 @@ import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.RangeResult;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.rpc.check.AdmissionCheck;
 import io.cornerstone.server.rpc.check.Quota;
 import io.grpc.SynchronizationContext;

@@ -1,7 +1,6 @@
 package io.cornerstone.server.rpc.lock;
 
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.CampaignRequest;
 import io.cornerstone.protocol.wire.CampaignResponse;
 import io.cornerstone.protocol.wire.ElectionGrpc;
@@ -14,6 +13,7 @@ import io.cornerstone.protocol.wire.ResignRequest;
 import io.cornerstone.protocol.wire.ResignResponse;
 import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.mvcc.RangeResult;
+import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.rpc.call.Statuses;
 import io.cornerstone.server.rpc.call.UnaryCall;
 import io.cornerstone.server.rpc.check.AdmissionCheck;

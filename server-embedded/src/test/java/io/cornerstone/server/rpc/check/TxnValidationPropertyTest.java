@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.protocol.RefusedException;
 import io.cornerstone.protocol.wire.DeleteRangeRequest;
 import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.protocol.wire.RequestOp;
 import io.cornerstone.protocol.wire.TxnRequest;
+import io.cornerstone.server.refusal.RefusedException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

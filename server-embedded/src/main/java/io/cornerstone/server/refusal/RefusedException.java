@@ -1,6 +1,8 @@
-package io.cornerstone.protocol;
+package io.cornerstone.server.refusal;
 
 import static java.util.Objects.requireNonNull;
+
+import io.cornerstone.protocol.EtcdError;
 
 /**
  * A server refuses a request with an etcd error. Has no stack trace, because a refusal is a normal
