@@ -9,7 +9,7 @@ import io.cornerstone.benchmarks.Workload;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import static io.cornerstone.benchmarks.recipes.LoadProcess.java;
 
 import io.cornerstone.benchmarks.recipes.RecipePlan.Contestant;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -9,7 +9,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.testkit.cluster.Polling;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

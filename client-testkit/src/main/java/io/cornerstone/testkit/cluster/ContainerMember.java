@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import io.cornerstone.testkit.container.EngineContainer;
 import java.io.IOException;
 import java.net.HttpURLConnection;

@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.testkit.cluster.process.ProcessCluster;
 import io.cornerstone.testkit.host.Fronts;
 import io.cornerstone.testkit.host.MemberAddress;
 import io.cornerstone.testkit.wire.Lanes;

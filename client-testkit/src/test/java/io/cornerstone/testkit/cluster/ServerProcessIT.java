@@ -3,6 +3,7 @@ package io.cornerstone.testkit.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import io.cornerstone.testkit.host.HostSystem;
 import io.cornerstone.testkit.host.MemberAddress;
 import java.io.IOException;

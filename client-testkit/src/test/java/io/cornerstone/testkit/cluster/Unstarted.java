@@ -1,5 +1,7 @@
 package io.cornerstone.testkit.cluster;
 
+import io.cornerstone.testkit.cluster.process.ProcessCluster;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.util.List;
 import java.util.function.UnaryOperator;
 

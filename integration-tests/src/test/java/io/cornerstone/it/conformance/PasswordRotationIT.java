@@ -14,7 +14,7 @@ import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.JwtConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.URI;

@@ -17,7 +17,7 @@ import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.JwtConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;

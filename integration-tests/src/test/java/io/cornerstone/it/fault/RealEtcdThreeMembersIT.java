@@ -2,10 +2,10 @@ package io.cornerstone.it.fault;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cornerstone.testkit.cluster.ProcessCluster;
 import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ProcessCluster;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

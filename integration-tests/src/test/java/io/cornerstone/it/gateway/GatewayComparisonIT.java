@@ -12,7 +12,7 @@ import io.cornerstone.protocol.wire.WatchGrpc;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
 import java.net.URI;

@@ -6,7 +6,7 @@ import io.cornerstone.it.process.InstalledEtcd;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;

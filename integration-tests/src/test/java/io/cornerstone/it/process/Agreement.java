@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.protocol.wire.StatusResponse;
-import io.cornerstone.testkit.cluster.ProcessCluster;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ProcessCluster;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;

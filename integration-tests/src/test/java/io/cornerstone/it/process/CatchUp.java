@@ -1,6 +1,6 @@
 package io.cornerstone.it.process;
 
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.io.File;
 import java.util.Arrays;
 

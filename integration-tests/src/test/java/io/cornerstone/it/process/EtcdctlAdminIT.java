@@ -2,7 +2,7 @@ package io.cornerstone.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

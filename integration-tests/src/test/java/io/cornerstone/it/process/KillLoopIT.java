@@ -2,8 +2,8 @@ package io.cornerstone.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.testkit.cluster.ProcessCluster;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ProcessCluster;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -7,7 +7,7 @@ import io.cornerstone.server.x509.CertificateAuthority;
 import io.cornerstone.server.x509.CertificateTerms;
 import io.cornerstone.server.x509.Pem;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.cornerstone.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.testkit.cluster.ProcessCluster;
 import io.cornerstone.testkit.cluster.RealEtcd;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ProcessCluster;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

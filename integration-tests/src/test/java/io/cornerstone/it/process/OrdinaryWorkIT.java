@@ -11,7 +11,7 @@ import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.nio.file.Path;
 import java.time.Duration;

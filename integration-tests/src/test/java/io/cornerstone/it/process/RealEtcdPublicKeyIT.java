@@ -14,7 +14,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.testkit.cluster.Polling;
 import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;

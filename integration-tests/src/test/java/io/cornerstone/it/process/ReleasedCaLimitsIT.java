@@ -2,9 +2,9 @@ package io.cornerstone.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.testkit.cluster.ProcessCluster;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ProcessCluster;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

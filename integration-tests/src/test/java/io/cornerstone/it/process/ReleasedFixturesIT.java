@@ -3,8 +3,8 @@ package io.cornerstone.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.Eventually;
-import io.cornerstone.testkit.cluster.ServerProcess;
 import io.cornerstone.testkit.cluster.TestPorts;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;

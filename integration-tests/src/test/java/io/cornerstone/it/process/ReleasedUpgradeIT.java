@@ -3,10 +3,10 @@ package io.cornerstone.it.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.ClientConfig;
-import io.cornerstone.testkit.cluster.ProcessCluster;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
 import io.cornerstone.testkit.cluster.TestCertificates;
+import io.cornerstone.testkit.cluster.process.ProcessCluster;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -16,7 +16,7 @@ import io.cornerstone.protocol.wire.WatchGrpc;
 import io.cornerstone.protocol.wire.WatchRequest;
 import io.cornerstone.protocol.wire.WatchResponse;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;

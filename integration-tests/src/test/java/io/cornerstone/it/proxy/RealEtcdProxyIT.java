@@ -7,7 +7,7 @@ import io.cornerstone.cli.proxy.ProxyConfig;
 import io.cornerstone.internal.input.PemFile;
 import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;
-import io.cornerstone.testkit.cluster.ServerProcess;
+import io.cornerstone.testkit.cluster.process.ServerProcess;
 import java.nio.file.Path;
 import java.security.interfaces.ECPublicKey;
 import java.util.List;

@@ -1,5 +1,6 @@
-package io.cornerstone.testkit.cluster;
+package io.cornerstone.testkit.cluster.process;
 
+import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.host.ChildProcesses;
 import io.cornerstone.testkit.host.HostSystem;
 import io.cornerstone.testkit.host.MemberAddress;
@@ -48,12 +49,12 @@ public final class ServerProcess implements AutoCloseable {
   private @Nullable Process process;
   private long outputStart; // Offset in the file at which the output of the running process begins.
 
-  ServerProcess(
+  public ServerProcess(
       ServerBinary binary, MemberAddress address, String initialCluster, List<String> flags) {
     this(HostSystem.CURRENT, binary, address, initialCluster, flags);
   }
 
-  ServerProcess(
+  public ServerProcess(
       HostSystem system,
       ServerBinary binary,
       MemberAddress address,
@@ -91,7 +92,7 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /** Returns whether a start failed because another process has taken the port in the meantime. */
-  static boolean isPortInUse(IllegalStateException failure) {
+  public static boolean isPortInUse(IllegalStateException failure) {
     String message = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
     return message.contains("address already in use")
         || message.contains("only one usage of each socket address"); // etcd on Windows.
@@ -107,12 +108,12 @@ public final class ServerProcess implements AutoCloseable {
   }
 
   /** Returns the URL that the member advertises to clients. */
-  String clientFrontUrl() {
+  public String clientFrontUrl() {
     return url(binary, address.clientFrontUrl());
   }
 
   /** Returns the URL that the member advertises to the other members. */
-  String peerFrontUrl() {
+  public String peerFrontUrl() {
     return url(binary, address.peerFrontUrl());
   }
 
@@ -136,7 +137,7 @@ public final class ServerProcess implements AutoCloseable {
     return files.outputFrom(0);
   }
 
-  List<String> lastOutput(int lines) {
+  public List<String> lastOutput(int lines) {
     return files.tail(lines);
   }
 

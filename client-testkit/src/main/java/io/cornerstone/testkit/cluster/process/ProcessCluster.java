@@ -1,8 +1,11 @@
-package io.cornerstone.testkit.cluster;
+package io.cornerstone.testkit.cluster.process;
 
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.wire.ClusterGrpc;
 import io.cornerstone.protocol.wire.MemberAddRequest;
+import io.cornerstone.testkit.cluster.Polling;
+import io.cornerstone.testkit.cluster.ServerBinary;
+import io.cornerstone.testkit.cluster.TestCertificates;
 import io.cornerstone.testkit.host.Cleanup;
 import io.cornerstone.testkit.host.MemberAddress;
 import io.cornerstone.testkit.host.StandaloneJar;
@@ -42,7 +45,7 @@ public final class ProcessCluster implements AutoCloseable {
   private final Queue<String> endpointsEver = new ConcurrentLinkedQueue<>();
   private int named; // Number of names used so far; a name is never reused.
 
-  ProcessCluster(
+  public ProcessCluster(
       ServerBinary binary, int size, List<String> flags, UnaryOperator<MemberAddress> fronts) {
     StandaloneJar.requireAlone();
     ClientTap.install();
@@ -75,7 +78,7 @@ public final class ProcessCluster implements AutoCloseable {
    *
    * @param fronts puts proxies in front of the ports of a member
    */
-  static ProcessCluster start(
+  public static ProcessCluster start(
       ServerBinary binary, int size, List<String> flags, UnaryOperator<MemberAddress> fronts) {
     for (int tries = 1; ; tries++) {
       ProcessCluster cluster = new ProcessCluster(binary, size, flags, fronts);
@@ -131,7 +134,7 @@ public final class ProcessCluster implements AutoCloseable {
   }
 
   /** Prepares a further member, which is not started. */
-  ServerProcess prepare() {
+  public ServerProcess prepare() {
     MemberAddress address = nextAddress();
     addresses.add(address);
     ServerProcess member = prepare(address, List.of());
