@@ -46,14 +46,20 @@ module io.cornerstone.client {
       io.cornerstone.server,
       io.cornerstone.spring,
       io.cornerstone.testkit;
-  exports io.cornerstone.internal.input to
-      io.cornerstone.recipes,
-      io.cornerstone.server,
-      io.cornerstone.testkit;
   exports io.cornerstone.internal.keys to
       io.cornerstone.recipes;
-  exports io.cornerstone.internal.text to
+  exports io.cornerstone.internal.net to
       io.cornerstone.recipes,
+      io.cornerstone.server,
+      io.cornerstone.spring,
+      io.cornerstone.testkit;
+  exports io.cornerstone.internal.text to
+      io.cornerstone.kotlin,
+      io.cornerstone.recipes,
+      io.cornerstone.server,
+      io.cornerstone.spring,
+      io.cornerstone.testkit;
+  exports io.cornerstone.internal.tls to
       io.cornerstone.server,
       io.cornerstone.spring,
       io.cornerstone.testkit;
@@ -97,9 +103,10 @@ module io.cornerstone.client {
   opens io.cornerstone.client.internal.local;
   opens io.cornerstone.client.internal.stm;
   opens io.cornerstone.internal.environment;
-  opens io.cornerstone.internal.input;
   opens io.cornerstone.internal.keys;
+  opens io.cornerstone.internal.net;
   opens io.cornerstone.internal.text;
+  opens io.cornerstone.internal.tls;
   opens io.cornerstone.protocol.batch;
   opens io.cornerstone.protocol.library;
   opens io.cornerstone.protocol.wire; // Also for protobuf, which reads messages by reflection.

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.transport.FixedToken;
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.PasswordFile;
-import io.cornerstone.internal.input.PlainEndpoints;
-import io.cornerstone.internal.input.TokenText;
+import io.cornerstone.internal.net.Endpoints;
+import io.cornerstone.internal.net.PlainEndpoints;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.PasswordFile;
+import io.cornerstone.internal.text.TokenText;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,14 +2,14 @@ package io.cornerstone.client;
 
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.FileNames;
-import io.cornerstone.internal.input.GoDuration;
-import io.cornerstone.internal.input.TextFile;
-import io.cornerstone.internal.input.TokenFile;
-import io.cornerstone.internal.input.TokenText;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.FileNames;
+import io.cornerstone.internal.text.GoDuration;
 import io.cornerstone.internal.text.Printable;
+import io.cornerstone.internal.text.TextFile;
+import io.cornerstone.internal.text.TokenFile;
+import io.cornerstone.internal.text.TokenText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.DateTimeException;

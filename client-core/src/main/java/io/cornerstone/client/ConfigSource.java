@@ -2,11 +2,11 @@ package io.cornerstone.client;
 
 import io.cornerstone.client.internal.config.ConfigFile;
 import io.cornerstone.client.internal.config.Setting;
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.EtcdctlVariables;
-import io.cornerstone.internal.input.FileNames;
-import io.cornerstone.internal.input.Typed;
+import io.cornerstone.internal.net.Endpoints;
+import io.cornerstone.internal.text.EtcdctlVariables;
+import io.cornerstone.internal.text.FileNames;
 import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Typed;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;

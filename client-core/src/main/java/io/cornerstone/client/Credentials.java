@@ -2,7 +2,7 @@ package io.cornerstone.client;
 
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.internal.input.TokenText;
+import io.cornerstone.internal.text.TokenText;
 
 /**
  * The user name and password of a client.

@@ -3,7 +3,7 @@ package io.cornerstone.client;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.internal.tls.TlsNames;
-import io.cornerstone.internal.input.SecretCertificates;
+import io.cornerstone.internal.tls.SecretCertificates;
 import java.nio.file.Path;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.util.List;

@@ -147,8 +147,14 @@ class ArchitectureTest {
     JavaClasses readers =
         new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("io.cornerstone.internal.input");
+            .importPackages(
+                "io.cornerstone.internal.text",
+                "io.cornerstone.internal.net",
+                "io.cornerstone.internal.tls");
+    slices().matching("io.cornerstone.internal.(*)").should().beFreeOfCycles().check(readers);
     noClasses()
+        .that()
+        .doNotHaveSimpleName("SizeErrors") // It reads the exceptions of the client.
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(

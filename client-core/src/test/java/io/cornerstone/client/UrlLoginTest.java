@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.base.Throwables;
 import io.cornerstone.client.internal.address.EndpointSpec;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.cornerstone.server;
 
 import com.google.errorprone.annotations.FormatMethod;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.internal.text.Printable;
 import java.net.URI;
 import java.net.URISyntaxException;

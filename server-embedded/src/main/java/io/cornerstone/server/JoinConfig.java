@@ -1,8 +1,8 @@
 package io.cornerstone.server;
 
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.SecretCertificates;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.internal.text.Printable;
+import io.cornerstone.internal.tls.SecretCertificates;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

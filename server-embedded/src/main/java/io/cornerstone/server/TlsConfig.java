@@ -1,6 +1,6 @@
 package io.cornerstone.server;
 
-import io.cornerstone.internal.input.SecretCertificates;
+import io.cornerstone.internal.tls.SecretCertificates;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;

@@ -3,7 +3,7 @@ package io.cornerstone.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.tls.TlsManagers;
 import io.cornerstone.server.tls.TestAuthority;
 import io.cornerstone.server.x509.CertificateAuthority;
 import io.cornerstone.server.x509.CertificateTerms;

@@ -3,7 +3,7 @@ package io.cornerstone.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.internal.input.PemFile;
+import io.cornerstone.internal.tls.PemFile;
 import io.cornerstone.protocol.wire.KVGrpc;
 import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.tls.TestAuthority;

@@ -1,13 +1,13 @@
 package io.cornerstone.cli.discovery;
 
 import io.cornerstone.client.internal.tls.Tls;
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.FileNames;
-import io.cornerstone.internal.input.HostChannels;
-import io.cornerstone.internal.input.HostLookups;
-import io.cornerstone.internal.input.TextFile;
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.net.Endpoints;
+import io.cornerstone.internal.net.HostChannels;
+import io.cornerstone.internal.net.HostLookups;
+import io.cornerstone.internal.text.FileNames;
 import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.TextFile;
+import io.cornerstone.internal.tls.TlsManagers;
 import io.cornerstone.protocol.library.ConnectDeadline;
 import io.cornerstone.protocol.library.DialingCredentials;
 import io.grpc.ChannelCredentials;

@@ -1,6 +1,6 @@
 package io.cornerstone.cli.discovery;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.cornerstone.cli.discovery;
 
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.SrvRecord;
+import io.cornerstone.internal.net.Endpoints;
+import io.cornerstone.internal.net.SrvRecord;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;

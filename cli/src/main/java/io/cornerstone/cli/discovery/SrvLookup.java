@@ -1,6 +1,6 @@
 package io.cornerstone.cli.discovery;
 
-import io.cornerstone.internal.input.SrvRecord;
+import io.cornerstone.internal.net.SrvRecord;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.cornerstone.cli.discovery;
 
-import io.cornerstone.internal.input.Dns;
-import io.cornerstone.internal.input.SrvRecord;
+import io.cornerstone.internal.net.Dns;
+import io.cornerstone.internal.net.SrvRecord;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.util.List;

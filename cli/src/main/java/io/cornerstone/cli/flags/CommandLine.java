@@ -1,6 +1,6 @@
 package io.cornerstone.cli.flags;
 
-import io.cornerstone.internal.input.Typed;
+import io.cornerstone.internal.text.Typed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

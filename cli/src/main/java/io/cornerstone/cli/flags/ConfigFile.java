@@ -1,7 +1,7 @@
 package io.cornerstone.cli.flags;
 
-import io.cornerstone.internal.input.FileNames;
-import io.cornerstone.internal.input.TextFile;
+import io.cornerstone.internal.text.FileNames;
+import io.cornerstone.internal.text.TextFile;
 import io.cornerstone.internal.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;

@@ -1,6 +1,6 @@
 package io.cornerstone.cli.flags;
 
-import io.cornerstone.internal.input.GoDuration;
+import io.cornerstone.internal.text.GoDuration;
 import io.cornerstone.internal.yaml.Yaml;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.cornerstone.cli.flags;
 
-import io.cornerstone.internal.input.UrlLogins;
+import io.cornerstone.internal.net.UrlLogins;
 import java.util.Locale;
 
 /**

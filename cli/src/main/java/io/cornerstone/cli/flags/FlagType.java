@@ -1,6 +1,6 @@
 package io.cornerstone.cli.flags;
 
-import io.cornerstone.internal.input.GoDuration;
+import io.cornerstone.internal.text.GoDuration;
 import java.net.URI;
 import java.time.Duration;
 import java.util.LinkedHashSet;

@@ -1,6 +1,6 @@
 package io.cornerstone.cli.flags;
 
-import io.cornerstone.internal.input.UrlLogins;
+import io.cornerstone.internal.net.UrlLogins;
 import io.cornerstone.internal.text.Printable;
 
 /** Reduces messages to a single line; they may contain text from the user or the system. */

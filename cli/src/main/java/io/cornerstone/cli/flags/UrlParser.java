@@ -1,8 +1,8 @@
 package io.cornerstone.cli.flags;
 
 import io.cornerstone.cli.flags.FlagType.BadValueException;
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.Typed;
+import io.cornerstone.internal.net.Endpoints;
+import io.cornerstone.internal.text.Typed;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.cornerstone.cli.gateway;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import java.net.InetSocketAddress;
 
 /**

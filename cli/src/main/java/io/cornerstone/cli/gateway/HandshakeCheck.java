@@ -1,7 +1,7 @@
 package io.cornerstone.cli.gateway;
 
-import io.cornerstone.internal.input.TextFile;
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.text.TextFile;
+import io.cornerstone.internal.tls.TlsManagers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -2,7 +2,7 @@ package io.cornerstone.cli.gateway;
 
 import io.cornerstone.cli.discovery.SrvLookup;
 import io.cornerstone.cli.discovery.SystemSrvLookup;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.internal.text.Log;
 import java.io.IOException;
 import java.nio.file.Path;

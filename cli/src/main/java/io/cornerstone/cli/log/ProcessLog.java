@@ -1,7 +1,7 @@
 package io.cornerstone.cli.log;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.text.FileNames;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import io.cornerstone.cli.proxy.cluster.ProxyRegistry;
 import io.cornerstone.cli.proxy.port.ProxyPages;
 import io.cornerstone.cli.proxy.upstream.Upstreams;
 import io.cornerstone.client.TlsFiles;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.library.LibraryCheck;
 import io.cornerstone.protocol.wire.Member;

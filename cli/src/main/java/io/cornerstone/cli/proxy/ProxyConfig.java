@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.internal.address.EndpointSpec;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.env.MemoryBudget;

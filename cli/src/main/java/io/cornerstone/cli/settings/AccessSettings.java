@@ -2,8 +2,8 @@ package io.cornerstone.cli.settings;
 
 import io.cornerstone.cli.flags.BadUsageException;
 import io.cornerstone.cli.flags.FlagValues;
-import io.cornerstone.internal.input.FileNames;
-import io.cornerstone.internal.input.GoDuration;
+import io.cornerstone.internal.text.FileNames;
+import io.cornerstone.internal.text.GoDuration;
 import io.cornerstone.server.AccessConfig;
 import io.cornerstone.server.JwtConfig;
 import java.nio.file.InvalidPathException;

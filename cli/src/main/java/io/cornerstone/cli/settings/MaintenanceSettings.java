@@ -2,7 +2,7 @@ package io.cornerstone.cli.settings;
 
 import io.cornerstone.cli.flags.BadUsageException;
 import io.cornerstone.cli.flags.FlagValues;
-import io.cornerstone.internal.input.GoDuration;
+import io.cornerstone.internal.text.GoDuration;
 import io.cornerstone.server.MaintenanceConfig;
 import java.time.Duration;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.cornerstone.cli.settings;
 import io.cornerstone.cli.flags.BadUsageException;
 import io.cornerstone.cli.flags.Flag;
 import io.cornerstone.cli.flags.FlagValues;
-import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.text.FileNames;
 import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.TlsIdentity;
 import java.net.URI;

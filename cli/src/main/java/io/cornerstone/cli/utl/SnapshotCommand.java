@@ -11,7 +11,7 @@ import io.cornerstone.cli.flags.HelpText;
 import io.cornerstone.cli.flags.OneLine;
 import io.cornerstone.cli.flags.Operands;
 import io.cornerstone.cli.settings.ServerSettings;
-import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.text.FileNames;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.SnapshotRestore;

@@ -11,7 +11,7 @@ import io.cornerstone.cli.flags.HelpText;
 import io.cornerstone.cli.flags.OneLine;
 import io.cornerstone.cli.flags.Operands;
 import io.cornerstone.cli.flags.VersionText;
-import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.text.FileNames;
 import io.cornerstone.server.backup.Import;
 import io.cornerstone.server.backup.SnapshotFile;
 import io.cornerstone.server.datadir.OfflineStore;

@@ -6,7 +6,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.TlsFiles;
-import io.cornerstone.internal.input.SrvRecord;
+import io.cornerstone.internal.net.SrvRecord;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.FreePorts;
 import io.cornerstone.server.ListenerConfig;

@@ -3,7 +3,7 @@ package io.cornerstone.cli.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.internal.input.SrvRecord;
+import io.cornerstone.internal.net.SrvRecord;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.cli.discovery.FakeDns;
 import io.cornerstone.cli.server.Main;
-import io.cornerstone.internal.input.SrvRecord;
+import io.cornerstone.internal.net.SrvRecord;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.FreePorts;
 import io.cornerstone.server.ListenerConfig;

@@ -7,7 +7,7 @@ import io.cornerstone.cli.flags.CommandLine;
 import io.cornerstone.cli.flags.FlagValues;
 import io.cornerstone.cli.settings.ServerFlags;
 import io.cornerstone.cli.settings.ServerSettings;
-import io.cornerstone.internal.input.SrvRecord;
+import io.cornerstone.internal.net.SrvRecord;
 import io.cornerstone.protocol.wire.ClusterGrpc;
 import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.protocol.wire.MemberListRequest;

@@ -3,8 +3,8 @@ package io.cornerstone.client.codec;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.internal.input.Typed;
 import io.cornerstone.internal.text.Printable;
+import io.cornerstone.internal.text.Typed;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 

@@ -1,6 +1,6 @@
 package io.cornerstone.internal.yaml;
 
-import io.cornerstone.internal.input.MarkdownFence;
+import io.cornerstone.internal.text.MarkdownFence;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

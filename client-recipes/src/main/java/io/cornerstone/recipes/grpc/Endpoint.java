@@ -8,7 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.internal.text.Printable;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;

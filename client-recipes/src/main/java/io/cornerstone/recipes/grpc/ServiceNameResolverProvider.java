@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.recipes.discovery.Service;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;

@@ -4,7 +4,7 @@ import static io.cornerstone.recipes.usercode.Trial.PATIENCE;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.TlsFiles;
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.tls.TlsManagers;
 import io.cornerstone.testkit.cluster.Backend;
 import io.cornerstone.testkit.cluster.TestCertificates;
 import io.cornerstone.testkit.cluster.TestCluster;

@@ -1,6 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
-import static io.cornerstone.internal.input.Endpoints.withoutLogin;
+import static io.cornerstone.internal.net.Endpoints.withoutLogin;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.testkit.container.ContainerSupport;

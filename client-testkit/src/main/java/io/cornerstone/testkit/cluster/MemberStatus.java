@@ -1,7 +1,7 @@
 package io.cornerstone.testkit.cluster;
 
 import io.cornerstone.client.maintenance.StatusResult;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import java.util.Optional;
 
 /**

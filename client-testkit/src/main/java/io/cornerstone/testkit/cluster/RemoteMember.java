@@ -1,6 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 
 /** A member of a cluster that was already running, and that tests must not stop. */
 final class RemoteMember extends TestMember {

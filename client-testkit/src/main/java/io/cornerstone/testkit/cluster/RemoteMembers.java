@@ -1,6 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import java.util.List;
 
 /** The members of a cluster that was already running, and that continues to run. */

@@ -1,6 +1,6 @@
 package io.cornerstone.testkit.cluster;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.testkit.event.EventLog;
 import io.cornerstone.testkit.host.Directories;

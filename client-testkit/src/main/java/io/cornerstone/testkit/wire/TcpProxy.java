@@ -2,7 +2,7 @@ package io.cornerstone.testkit.wire;
 
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;

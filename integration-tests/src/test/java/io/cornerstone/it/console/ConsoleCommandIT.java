@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.cli.console.ConsoleCommand;
 import io.cornerstone.cli.ctl.run.Console;
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.tls.TlsManagers;
 import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;

@@ -2,7 +2,7 @@ package io.cornerstone.it.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.internal.input.Der;
+import io.cornerstone.internal.tls.Der;
 import io.cornerstone.server.x509.CertificateAuthority;
 import io.cornerstone.server.x509.CertificateTerms;
 import io.cornerstone.server.x509.Pem;

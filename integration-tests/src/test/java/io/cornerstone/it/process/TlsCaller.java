@@ -2,7 +2,7 @@ package io.cornerstone.it.process;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.tls.TlsManagers;
 import io.cornerstone.testkit.cluster.process.ServerProcess;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.cli.proxy.ProxyConfig;
-import io.cornerstone.internal.input.PemFile;
+import io.cornerstone.internal.tls.PemFile;
 import io.cornerstone.testkit.cluster.RealEtcd;
 import io.cornerstone.testkit.cluster.ServerBinary;
 import io.cornerstone.testkit.cluster.process.ServerProcess;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.boot;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.autopilot.Location;
 import io.cornerstone.server.instance.SeedLookup;

@@ -2,8 +2,8 @@ package io.cornerstone.server.boot;
 
 import com.google.common.net.InetAddresses;
 import io.cornerstone.client.TlsFiles;
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.SecretCertificates;
+import io.cornerstone.internal.net.Endpoints;
+import io.cornerstone.internal.tls.SecretCertificates;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ListenerConfig;

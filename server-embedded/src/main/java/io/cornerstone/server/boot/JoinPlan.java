@@ -1,7 +1,7 @@
 package io.cornerstone.server.boot;
 
 import io.cornerstone.internal.environment.Waiting;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.env.SerialExecutor;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.boot;
 
-import io.cornerstone.internal.input.Source;
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.tls.Source;
+import io.cornerstone.internal.tls.TlsManagers;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.TlsConfig;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.boot;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.http.MethodLookup;

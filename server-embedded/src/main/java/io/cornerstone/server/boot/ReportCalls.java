@@ -5,7 +5,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
-import io.cornerstone.internal.input.HostChannels;
+import io.cornerstone.internal.net.HostChannels;
 import io.cornerstone.protocol.library.ConnectDeadline;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.env.ServerLog;

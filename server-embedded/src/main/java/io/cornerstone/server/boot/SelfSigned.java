@@ -1,7 +1,7 @@
 package io.cornerstone.server.boot;
 
-import io.cornerstone.internal.input.HostNames;
-import io.cornerstone.internal.input.PemFile;
+import io.cornerstone.internal.tls.HostNames;
+import io.cornerstone.internal.tls.PemFile;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.x509.CertificateAuthority;
 import io.cornerstone.server.x509.CertificateTerms;

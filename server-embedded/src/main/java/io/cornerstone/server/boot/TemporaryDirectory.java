@@ -1,6 +1,6 @@
 package io.cornerstone.server.boot;
 
-import io.cornerstone.internal.input.TextFile;
+import io.cornerstone.internal.text.TextFile;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.StorageConfig;
 import io.cornerstone.server.env.Disk;

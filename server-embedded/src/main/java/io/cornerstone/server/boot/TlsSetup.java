@@ -1,10 +1,10 @@
 package io.cornerstone.server.boot;
 
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.PemFile;
-import io.cornerstone.internal.input.SecretCertificates;
-import io.cornerstone.internal.input.Source;
-import io.cornerstone.internal.input.TextFile;
+import io.cornerstone.internal.net.Endpoints;
+import io.cornerstone.internal.text.TextFile;
+import io.cornerstone.internal.tls.PemFile;
+import io.cornerstone.internal.tls.SecretCertificates;
+import io.cornerstone.internal.tls.Source;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;

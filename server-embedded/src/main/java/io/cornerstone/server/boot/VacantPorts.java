@@ -1,6 +1,6 @@
 package io.cornerstone.server.boot;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.env.ClientMemory;

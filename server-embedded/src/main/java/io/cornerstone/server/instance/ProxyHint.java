@@ -1,6 +1,6 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.internal.input.ProxiedHosts;
+import io.cornerstone.internal.net.ProxiedHosts;
 import org.jspecify.annotations.Nullable;
 
 /** Names the JVM's proxy in problems while an instance behind it is silent. Not thread-safe. */

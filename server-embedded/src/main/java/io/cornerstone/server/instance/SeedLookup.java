@@ -1,9 +1,9 @@
 package io.cornerstone.server.instance;
 
 import com.google.common.net.InetAddresses;
-import io.cornerstone.internal.input.Dns;
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.SrvRecord;
+import io.cornerstone.internal.net.Dns;
+import io.cornerstone.internal.net.Endpoints;
+import io.cornerstone.internal.net.SrvRecord;
 import io.cornerstone.server.autopilot.Seeds;
 import java.io.IOException;
 import java.net.Inet4Address;

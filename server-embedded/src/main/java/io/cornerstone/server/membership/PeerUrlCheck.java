@@ -1,6 +1,6 @@
 package io.cornerstone.server.membership;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.server.peer.SocketFiles;
 import io.cornerstone.server.refusal.RefusedException;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.membership;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.peer.SocketFiles;

@@ -2,9 +2,9 @@ package io.cornerstone.server.peer;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.cornerstone.internal.environment.CleanThreads;
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.HostChannels;
-import io.cornerstone.internal.input.HostLookups;
+import io.cornerstone.internal.net.Endpoints;
+import io.cornerstone.internal.net.HostChannels;
+import io.cornerstone.internal.net.HostLookups;
 import io.cornerstone.protocol.library.ConnectDeadline;
 import io.cornerstone.protocol.library.DialingCredentials;
 import io.cornerstone.protocol.library.LibraryCheck;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.peer;
 
 import io.cornerstone.internal.environment.Waiting;
-import io.cornerstone.internal.input.ProxiedHosts;
+import io.cornerstone.internal.net.ProxiedHosts;
 import io.cornerstone.server.peer.wire.IntroduceCall;
 import io.cornerstone.server.peer.wire.Introduction;
 import io.cornerstone.server.peer.wire.PeerGrpc;

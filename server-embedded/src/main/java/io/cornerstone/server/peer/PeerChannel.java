@@ -1,7 +1,7 @@
 package io.cornerstone.server.peer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.cornerstone.internal.input.ProxiedHosts;
+import io.cornerstone.internal.net.ProxiedHosts;
 import io.cornerstone.protocol.library.ConnectDeadline;
 import io.cornerstone.server.env.PeerMeter;
 import io.cornerstone.server.env.SerialExecutor;

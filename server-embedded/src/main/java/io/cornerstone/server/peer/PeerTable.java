@@ -1,7 +1,7 @@
 package io.cornerstone.server.peer;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.server.env.ServerLog;
 import io.grpc.Channel;
 import io.grpc.Metadata;

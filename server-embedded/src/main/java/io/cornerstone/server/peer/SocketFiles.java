@@ -1,6 +1,6 @@
 package io.cornerstone.server.peer;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.server.env.ServerLog;
 import java.io.IOException;
 import java.net.SocketException;

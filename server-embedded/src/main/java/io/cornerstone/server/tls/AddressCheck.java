@@ -1,7 +1,7 @@
 package io.cornerstone.server.tls;
 
 import com.google.common.net.InetAddresses;
-import io.cornerstone.internal.input.HostNames;
+import io.cornerstone.internal.tls.HostNames;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.cornerstone.server.tls;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.cornerstone.internal.input.HostNames;
+import io.cornerstone.internal.tls.HostNames;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.CertPathBuilderException;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.tls;
 
-import io.cornerstone.internal.input.HostNames;
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.tls.HostNames;
+import io.cornerstone.internal.tls.TlsManagers;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

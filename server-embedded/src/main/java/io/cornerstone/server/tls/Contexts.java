@@ -1,9 +1,9 @@
 package io.cornerstone.server.tls;
 
-import io.cornerstone.internal.input.CipherSuites;
-import io.cornerstone.internal.input.Reloaded;
-import io.cornerstone.internal.input.Source;
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.tls.CipherSuites;
+import io.cornerstone.internal.tls.Reloaded;
+import io.cornerstone.internal.tls.Source;
+import io.cornerstone.internal.tls.TlsManagers;
 import io.cornerstone.server.env.ServerLog;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;

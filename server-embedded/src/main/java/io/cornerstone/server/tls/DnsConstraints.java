@@ -2,7 +2,7 @@ package io.cornerstone.server.tls;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.cornerstone.internal.input.Der;
+import io.cornerstone.internal.tls.Der;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;

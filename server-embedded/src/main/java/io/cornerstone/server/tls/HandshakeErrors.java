@@ -2,8 +2,8 @@ package io.cornerstone.server.tls;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Throwables;
-import io.cornerstone.internal.input.HostNames;
-import io.cornerstone.internal.input.SecretCertificates;
+import io.cornerstone.internal.tls.HostNames;
+import io.cornerstone.internal.tls.SecretCertificates;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;

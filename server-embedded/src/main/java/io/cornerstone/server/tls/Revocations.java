@@ -3,8 +3,8 @@ package io.cornerstone.server.tls;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.cornerstone.internal.input.Reloaded;
-import io.cornerstone.internal.input.Source;
+import io.cornerstone.internal.tls.Reloaded;
+import io.cornerstone.internal.tls.Source;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.tls;
 
-import io.cornerstone.internal.input.HostNames;
-import io.cornerstone.internal.input.Reloaded;
+import io.cornerstone.internal.tls.HostNames;
+import io.cornerstone.internal.tls.Reloaded;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.Warnings;
 import io.grpc.netty.shaded.io.netty.channel.Channel;

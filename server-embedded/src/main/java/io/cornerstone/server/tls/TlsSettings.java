@@ -1,6 +1,6 @@
 package io.cornerstone.server.tls;
 
-import io.cornerstone.internal.input.Source;
+import io.cornerstone.internal.tls.Source;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;

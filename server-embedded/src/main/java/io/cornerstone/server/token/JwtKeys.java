@@ -1,6 +1,6 @@
 package io.cornerstone.server.token;
 
-import io.cornerstone.internal.input.PemFile;
+import io.cornerstone.internal.tls.PemFile;
 import io.cornerstone.server.token.SignMethod.KeyKind;
 import java.io.IOException;
 import java.nio.file.Files;

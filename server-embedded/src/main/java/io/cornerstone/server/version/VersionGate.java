@@ -2,7 +2,7 @@ package io.cornerstone.server.version;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.internal.environment.Completions;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;

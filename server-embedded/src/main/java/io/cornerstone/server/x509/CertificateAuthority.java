@@ -1,7 +1,7 @@
 package io.cornerstone.server.x509;
 
 import com.google.common.net.InetAddresses;
-import io.cornerstone.internal.input.Der;
+import io.cornerstone.internal.tls.Der;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;

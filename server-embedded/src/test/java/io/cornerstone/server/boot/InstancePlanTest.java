@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.common.net.InetAddresses;
-import io.cornerstone.internal.input.SrvRecord;
+import io.cornerstone.internal.net.SrvRecord;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;

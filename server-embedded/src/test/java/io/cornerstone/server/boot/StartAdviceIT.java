@@ -3,7 +3,7 @@ package io.cornerstone.server.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.internal.input.SrvRecord;
+import io.cornerstone.internal.net.SrvRecord;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;

@@ -3,7 +3,7 @@ package io.cornerstone.server.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.cornerstone.internal.input.Source;
+import io.cornerstone.internal.tls.Source;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.http.SharedPort;

@@ -2,8 +2,8 @@ package io.cornerstone.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.internal.input.HostNames;
-import io.cornerstone.internal.input.PemFile;
+import io.cornerstone.internal.tls.HostNames;
+import io.cornerstone.internal.tls.PemFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

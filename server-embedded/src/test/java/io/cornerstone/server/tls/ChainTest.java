@@ -2,7 +2,7 @@ package io.cornerstone.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.tls.TlsManagers;
 import io.cornerstone.server.x509.CertificateAuthority;
 import io.cornerstone.server.x509.CertificateTerms;
 import java.security.KeyPair;

@@ -2,8 +2,8 @@ package io.cornerstone.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.internal.input.PemFile;
-import io.cornerstone.internal.input.Source;
+import io.cornerstone.internal.tls.PemFile;
+import io.cornerstone.internal.tls.Source;
 import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.http.SharedPort;
 import io.cornerstone.server.x509.CertificateAuthority;

@@ -2,7 +2,7 @@ package io.cornerstone.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.tls.TlsManagers;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;

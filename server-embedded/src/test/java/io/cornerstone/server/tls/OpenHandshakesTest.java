@@ -2,7 +2,7 @@ package io.cornerstone.server.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.internal.input.Source;
+import io.cornerstone.internal.tls.Source;
 import io.cornerstone.server.env.DirectExecutor;
 import io.cornerstone.server.env.SerialExecutor;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;

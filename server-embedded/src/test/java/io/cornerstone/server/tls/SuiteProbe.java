@@ -1,6 +1,6 @@
 package io.cornerstone.server.tls;
 
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.tls.TlsManagers;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.SocketException;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cornerstone.internal.input.PemFile;
-import io.cornerstone.internal.input.Source;
+import io.cornerstone.internal.tls.PemFile;
+import io.cornerstone.internal.tls.Source;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ThreadScheduler;

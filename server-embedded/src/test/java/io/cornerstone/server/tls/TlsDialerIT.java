@@ -3,7 +3,7 @@ package io.cornerstone.server.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.internal.input.Source;
+import io.cornerstone.internal.tls.Source;
 import io.cornerstone.protocol.wire.KVGrpc;
 import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.Waits;

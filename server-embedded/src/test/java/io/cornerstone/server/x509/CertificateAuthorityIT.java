@@ -3,8 +3,8 @@ package io.cornerstone.server.x509;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.cornerstone.internal.input.HostNames;
-import io.cornerstone.internal.input.PemFile;
+import io.cornerstone.internal.tls.HostNames;
+import io.cornerstone.internal.tls.PemFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,9 +3,9 @@ package io.cornerstone.server.x509;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.internal.input.Der;
-import io.cornerstone.internal.input.PemFile;
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.tls.Der;
+import io.cornerstone.internal.tls.PemFile;
+import io.cornerstone.internal.tls.TlsManagers;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

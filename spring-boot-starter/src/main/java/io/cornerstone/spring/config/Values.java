@@ -3,7 +3,7 @@ package io.cornerstone.spring.config;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.internal.input.TextFile;
+import io.cornerstone.internal.text.TextFile;
 import io.cornerstone.spring.internal.SetupException;
 import java.io.IOException;
 import java.util.ArrayList;

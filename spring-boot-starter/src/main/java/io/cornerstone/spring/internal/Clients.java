@@ -4,7 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.TlsFiles;
-import io.cornerstone.internal.input.PlainEndpoints;
+import io.cornerstone.internal.net.PlainEndpoints;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
 import java.nio.file.Path;
 import java.util.List;

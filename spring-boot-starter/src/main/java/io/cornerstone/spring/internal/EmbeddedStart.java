@@ -1,6 +1,6 @@
 package io.cornerstone.spring.internal;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ListenerConfig;

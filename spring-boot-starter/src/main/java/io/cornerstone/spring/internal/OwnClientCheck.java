@@ -3,7 +3,7 @@ package io.cornerstone.spring.internal;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.internal.environment.PrefixedClient;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.cornerstone.spring.internal;
 
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import java.util.List;
 
 /** Endpoints for a message. A URL may contain a login, as in {@code http://root:password@host}. */

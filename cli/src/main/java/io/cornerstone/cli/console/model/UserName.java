@@ -5,7 +5,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
-import io.cornerstone.internal.input.TokenText;
+import io.cornerstone.internal.text.TokenText;
 import java.util.Optional;
 import java.util.function.Supplier;
 

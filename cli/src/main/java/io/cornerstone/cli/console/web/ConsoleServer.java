@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.cornerstone.internal.input.CipherSuites;
+import io.cornerstone.internal.tls.CipherSuites;
 import java.io.IOException;
 import java.net.URI;
 import java.time.InstantSource;

@@ -2,7 +2,7 @@ package io.cornerstone.cli.ctl.command;
 
 import io.cornerstone.cli.ctl.run.Context;
 import io.cornerstone.cli.ctl.run.Failure;
-import io.cornerstone.internal.input.GoDuration;
+import io.cornerstone.internal.text.GoDuration;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;

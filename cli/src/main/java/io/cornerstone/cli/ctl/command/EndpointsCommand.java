@@ -5,7 +5,7 @@ import io.cornerstone.cli.ctl.run.Encryption;
 import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.cluster.MemberListResult;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -9,7 +9,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.watch.WatchEnd;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.protocol.EtcdError;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -1,7 +1,7 @@
 package io.cornerstone.cli.ctl.command;
 
 import io.cornerstone.cli.ctl.run.Failure;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import java.util.List;
 
 /** Reads {@code --peer-urls}. */

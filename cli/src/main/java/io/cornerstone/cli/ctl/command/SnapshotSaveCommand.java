@@ -11,7 +11,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.maintenance.SnapshotResult;
 import io.cornerstone.client.maintenance.StatusResult;
-import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.text.FileNames;
 import io.cornerstone.protocol.EtcdError;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import io.cornerstone.cli.ctl.text.Words;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
-import io.cornerstone.internal.input.Typed;
+import io.cornerstone.internal.text.Typed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package io.cornerstone.cli.ctl.run;
 
-import io.cornerstone.internal.input.TextFile;
 import io.cornerstone.internal.text.Printable;
+import io.cornerstone.internal.text.TextFile;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -3,7 +3,7 @@ package io.cornerstone.cli.ctl.run;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.TlsFiles;
-import io.cornerstone.internal.input.PlainEndpoints;
+import io.cornerstone.internal.net.PlainEndpoints;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -1,8 +1,8 @@
 package io.cornerstone.cli.ctl.zookeeper;
 
 import io.cornerstone.cli.ctl.run.Failure;
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.Typed;
+import io.cornerstone.internal.net.Endpoints;
+import io.cornerstone.internal.text.Typed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

@@ -2,8 +2,8 @@ package io.cornerstone.cli.proxy.cluster;
 
 import io.cornerstone.cli.proxy.upstream.Upstreams;
 import io.cornerstone.client.internal.address.EndpointSpec;
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.PlainEndpoints;
+import io.cornerstone.internal.net.Endpoints;
+import io.cornerstone.internal.net.PlainEndpoints;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.wire.ClusterGrpc;
 import io.cornerstone.protocol.wire.MemberListRequest;

@@ -6,7 +6,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.ByteString;
 import io.cornerstone.cli.proxy.upstream.Span;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.wire.KVGrpc;
 import io.cornerstone.protocol.wire.KeyValue;

@@ -3,7 +3,7 @@ package io.cornerstone.client.internal.address;
 import io.cornerstone.client.internal.address.EndpointSpec.HostName;
 import io.cornerstone.client.internal.address.EndpointSpec.NameServer;
 import io.cornerstone.client.internal.address.EndpointSpec.ServiceName;
-import io.cornerstone.internal.input.Dns;
+import io.cornerstone.internal.net.Dns;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

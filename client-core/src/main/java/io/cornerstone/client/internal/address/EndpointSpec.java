@@ -1,8 +1,8 @@
 package io.cornerstone.client.internal.address;
 
 import io.cornerstone.client.TlsFiles;
-import io.cornerstone.internal.input.Endpoints;
-import io.cornerstone.internal.input.FileNames;
+import io.cornerstone.internal.net.Endpoints;
+import io.cornerstone.internal.text.FileNames;
 import io.cornerstone.internal.text.Printable;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,9 +1,9 @@
 package io.cornerstone.client.internal.config;
 
-import io.cornerstone.internal.input.MarkdownFence;
-import io.cornerstone.internal.input.TextFile;
-import io.cornerstone.internal.input.Typed;
 import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.MarkdownFence;
+import io.cornerstone.internal.text.TextFile;
+import io.cornerstone.internal.text.Typed;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.cornerstone.client.internal.tls;
 
-import io.cornerstone.internal.input.TlsManagers;
+import io.cornerstone.internal.tls.TlsManagers;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

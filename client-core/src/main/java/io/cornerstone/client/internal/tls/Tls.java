@@ -1,12 +1,12 @@
 package io.cornerstone.client.internal.tls;
 
 import io.cornerstone.client.TlsFiles;
-import io.cornerstone.internal.input.Reloaded;
-import io.cornerstone.internal.input.SecretCertificates;
-import io.cornerstone.internal.input.Source;
-import io.cornerstone.internal.input.TextFile;
-import io.cornerstone.internal.input.TlsManagers;
 import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.TextFile;
+import io.cornerstone.internal.tls.Reloaded;
+import io.cornerstone.internal.tls.SecretCertificates;
+import io.cornerstone.internal.tls.Source;
+import io.cornerstone.internal.tls.TlsManagers;
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettySslContextChannelCredentials;

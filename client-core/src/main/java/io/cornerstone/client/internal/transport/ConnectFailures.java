@@ -2,7 +2,7 @@ package io.cornerstone.client.internal.transport;
 
 import com.google.common.base.Throwables;
 import io.cornerstone.client.internal.address.Address;
-import io.cornerstone.internal.input.HostChannels;
+import io.cornerstone.internal.net.HostChannels;
 import io.cornerstone.protocol.library.ConnectDeadline;
 import io.grpc.Status;
 import java.io.FileNotFoundException;

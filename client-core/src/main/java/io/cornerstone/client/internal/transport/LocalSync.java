@@ -5,7 +5,7 @@ import io.cornerstone.client.TlsFiles;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.local.LocalMember;
-import io.cornerstone.internal.input.Endpoints;
+import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.internal.text.Log;
 import io.grpc.ChannelCredentials;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.internal.env.OwnThreads;
-import io.cornerstone.internal.input.HostLookups;
+import io.cornerstone.internal.net.HostLookups;
 import io.cornerstone.internal.text.Log;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;

@@ -2,7 +2,7 @@ package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.retry.Failure;
-import io.cornerstone.internal.input.ProxiedHosts;
+import io.cornerstone.internal.net.ProxiedHosts;
 import io.cornerstone.protocol.StatusCode;
 import io.grpc.Status;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package io.cornerstone.client.internal.transport;
 
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.env.Loop;
-import io.cornerstone.internal.input.TokenText;
 import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.TokenText;
 import io.cornerstone.protocol.StatusCode;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;

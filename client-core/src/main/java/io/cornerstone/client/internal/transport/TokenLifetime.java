@@ -1,6 +1,6 @@
 package io.cornerstone.client.internal.transport;
 
-import io.cornerstone.internal.input.TokenText;
+import io.cornerstone.internal.text.TokenText;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;

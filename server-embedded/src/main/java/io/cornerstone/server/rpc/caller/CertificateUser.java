@@ -1,6 +1,6 @@
 package io.cornerstone.server.rpc.caller;
 
-import io.cornerstone.internal.input.HostNames;
+import io.cornerstone.internal.tls.HostNames;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLPeerUnverifiedException;
