@@ -5,3 +5,4 @@ s/io\.cornerstone\.testkit\.cluster\.\(ProcessCluster\|ServerProcess\)\b/io.corn
 s/io\.cornerstone\.internal\.input\.\(Dns\|Endpoints\|HostAddresses\|HostChannels\|HostLookups\|HostResolver\|PlainEndpoints\|ProxiedHosts\|SrvRecord\|UrlLogins\)\b/io.cornerstone.internal.net.\1/g
 s/io\.cornerstone\.internal\.input\.\(EtcdctlVariables\|FileNames\|GoDuration\|MarkdownFence\|PasswordFile\|PasswordHint\|TextFile\|TokenFile\|TokenText\|Typed\)\b/io.cornerstone.internal.text.\1/g
 s/io\.cornerstone\.internal\.input\.\(CipherSuites\|CurrentTrust\|Der\|HostNames\|PemBlocks\|PemFile\|Reloaded\|SecretCertificates\|Source\|TlsManagers\|TrustedCertificate\)\b/io.cornerstone.internal.tls.\1/g
+s/\bSystemEnv\b/SystemSeams/g

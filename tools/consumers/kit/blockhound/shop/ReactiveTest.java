@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.client.internal.env.SystemEnv;
+import io.cornerstone.client.internal.env.SystemSeams;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.session.Session;
@@ -78,7 +78,7 @@ class ReactiveTest {
   /** The pool's lock is rarely contended, so its thread factory waits in the same call. */
   @Test
   void thePoolForCallbacksMayWait() {
-    ThreadPoolExecutor pool = SystemEnv.callbackPool();
+    ThreadPoolExecutor pool = SystemSeams.callbackPool();
     pool.setThreadFactory(
         task -> {
           LockSupport.parkNanos(1);

@@ -18,7 +18,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.cornerstone.client.internal.bulk.BulkPut;
-import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.env.ClientSeams;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
@@ -218,7 +218,7 @@ class ArchitectureTest {
         .and()
         .doNotHaveSimpleName("SuspendDetector")
         .should()
-        .callMethod(Env.class, "wallMillis")
+        .callMethod(ClientSeams.class, "wallMillis")
         .check(CLASSES);
   }
 

@@ -3,7 +3,7 @@ package io.cornerstone.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.client.internal.env.SystemEnv;
+import io.cornerstone.client.internal.env.SystemSeams;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +40,7 @@ class DelayThreadIT {
     public static void main(String[] args) {
       ClassLoader own = new ClassLoader() {};
       Thread.currentThread().setContextClassLoader(own);
-      SystemEnv.create().loop().end();
+      SystemSeams.create().loop().end();
       ClassLoader found =
           CompletableFuture.supplyAsync(
                   () -> Thread.currentThread().getContextClassLoader(),

@@ -7,9 +7,9 @@ import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.client.fake.FakeEtcd;
 import io.cornerstone.client.fake.FakeWatchStore;
 import io.cornerstone.client.internal.GrpcClient;
-import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.env.ClientSeams;
 import io.cornerstone.client.internal.env.Loop;
-import io.cornerstone.client.internal.env.SystemEnv;
+import io.cornerstone.client.internal.env.SystemSeams;
 import io.cornerstone.client.lease.KeepAlive;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.lease.LeaseState;
@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Timeout;
 /** A client that is closed while its loop still has tasks, as on a busy machine. */
 @Timeout(120)
 class LateLoopIT {
-  private final Env system = SystemEnv.create();
+  private final ClientSeams system = SystemSeams.create();
   private final CompletableFuture<Void> ending = new CompletableFuture<>();
   private final List<RuntimeException> failures = new CopyOnWriteArrayList<>();
 
   @Test
   void theLastTasksStillHaveTheNetworkThreads() {
-    Env env =
-        new Env(
+    ClientSeams seams =
+        new ClientSeams(
             system.clock(),
             system.wallMillis(),
             new LateLoop(),
@@ -42,7 +42,7 @@ class LateLoopIT {
       server.ttlSeconds = 600;
       ClientConfig config = ClientConfig.DEFAULT.withEndpoints(List.of(server.endpoint()));
       KeepAlive lease;
-      try (Client client = GrpcClient.start(config, env, ForkJoinPool.commonPool())) {
+      try (Client client = GrpcClient.start(config, seams, ForkJoinPool.commonPool())) {
         Watcher watcher = client.watch().listen(event -> {});
         await(watcher.created());
         lease = client.leases().keepAlive(new LeaseId(5));

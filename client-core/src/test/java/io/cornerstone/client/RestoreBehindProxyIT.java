@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.FakeEtcd;
 import io.cornerstone.client.internal.GrpcClient;
-import io.cornerstone.client.internal.env.Env;
-import io.cornerstone.client.internal.env.SystemEnv;
+import io.cornerstone.client.internal.env.ClientSeams;
+import io.cornerstone.client.internal.env.SystemSeams;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.protocol.wire.RangeResponse;
@@ -56,9 +56,9 @@ class RestoreBehindProxyIT {
   }
 
   private Client connect(FakeEtcd proxy) {
-    Env real = SystemEnv.create();
-    Env skipping =
-        new Env(
+    ClientSeams real = SystemSeams.create();
+    ClientSeams skipping =
+        new ClientSeams(
             () -> real.clock().nanos() + skippedNanos.get(),
             real.wallMillis(),
             real.loop(),

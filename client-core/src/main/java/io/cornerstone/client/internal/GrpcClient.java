@@ -15,9 +15,9 @@ import io.cornerstone.client.election.ElectionService;
 import io.cornerstone.client.internal.callback.Callbacks;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.env.ChannelWrapper;
-import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.env.ClientSeams;
 import io.cornerstone.client.internal.env.OwnThreads;
-import io.cornerstone.client.internal.env.SystemEnv;
+import io.cornerstone.client.internal.env.SystemSeams;
 import io.cornerstone.client.internal.lease.LeaseKeeper;
 import io.cornerstone.client.internal.local.LocalMember;
 import io.cornerstone.client.internal.prefix.ConfinedTxn;
@@ -72,7 +72,7 @@ public final class GrpcClient implements Client, LastingData.Source {
   private static final long THREADS_WAIT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final ClientConfig config;
-  private final Env env;
+  private final ClientSeams seams;
   private final Executor callbacks;
   private final Transport transport;
   private final LeaseKeeper keeper;
@@ -87,10 +87,14 @@ public final class GrpcClient implements Client, LastingData.Source {
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private GrpcClient(
-      ClientConfig config, Env env, Executor callbacks, Transport transport, OwnThreads threads) {
+      ClientConfig config,
+      ClientSeams seams,
+      Executor callbacks,
+      Transport transport,
+      OwnThreads threads) {
     this.threads = threads;
     this.config = config;
-    this.env = env;
+    this.seams = seams;
     this.callbacks = callbacks;
     this.transport = transport;
     this.keeper = new LeaseKeeper(transport);
@@ -131,9 +135,9 @@ public final class GrpcClient implements Client, LastingData.Source {
     OwnThreads threads = new OwnThreads();
     Callbacks callbacks =
         new Callbacks(
-            config.callbackExecutor().orElse(null), () -> SystemEnv.callbackPool(threads));
+            config.callbackExecutor().orElse(null), () -> SystemSeams.callbackPool(threads));
     GrpcClient client =
-        start(config, SystemEnv.create(threads, config.endpoints()), callbacks, threads, local);
+        start(config, SystemSeams.create(threads, config.endpoints()), callbacks, threads, local);
     RUNNING.add(client);
     return client;
   }
@@ -144,24 +148,24 @@ public final class GrpcClient implements Client, LastingData.Source {
    * @param callbacks the callback executor, which is the {@link
    *     io.cornerstone.internal.environment.Environment} of the client
    */
-  public static GrpcClient start(ClientConfig config, Env env, Executor callbacks) {
-    return start(config, env, callbacks, new OwnThreads(), null);
+  public static GrpcClient start(ClientConfig config, ClientSeams seams, Executor callbacks) {
+    return start(config, seams, callbacks, new OwnThreads(), null);
   }
 
   private static GrpcClient start(
       ClientConfig config,
-      Env env,
+      ClientSeams seams,
       Executor callbacks,
       OwnThreads threads,
       @Nullable LocalMember local) {
-    Transport transport = new Transport(config, env, callbacks, local);
+    Transport transport = new Transport(config, seams, callbacks, local);
     try {
       transport.start();
     } catch (RuntimeException e) {
       transport.close();
       throw e;
     }
-    return new GrpcClient(config, env, callbacks, transport, threads);
+    return new GrpcClient(config, seams, callbacks, transport, threads);
   }
 
   private static void requireLibraries() {
@@ -184,13 +188,13 @@ public final class GrpcClient implements Client, LastingData.Source {
 
   /** What stands between this client and its channels. For the test kit. */
   public ChannelWrapper wrapper() {
-    return env.wrapper();
+    return seams.wrapper();
   }
 
   /** The leases that this client keeps alive. For the test kit. */
   public CompletableFuture<Set<LeaseId>> keptLeases() {
     CompletableFuture<Set<LeaseId>> kept = new ParkingFuture<>();
-    env.loop().execute(() -> kept.complete(keeper.kept()));
+    seams.loop().execute(() -> kept.complete(keeper.kept()));
     return kept;
   }
 
@@ -201,7 +205,7 @@ public final class GrpcClient implements Client, LastingData.Source {
    * @return completes when the handles have the new state
    */
   public CompletableFuture<Void> expire(Collection<LeaseId> leases) {
-    return ParkingFuture.runAsync(() -> keeper.expire(leases), env.loop());
+    return ParkingFuture.runAsync(() -> keeper.expire(leases), seams.loop());
   }
 
   @Override
@@ -257,7 +261,8 @@ public final class GrpcClient implements Client, LastingData.Source {
   @Override
   public CompletableFuture<Diagnosis> diagnose() {
     ClientFuture<Diagnosis> future = new ClientFuture<>(callbacks);
-    env.loop()
+    seams
+        .loop()
         .execute(
             () -> {
               if (transport.isClosed()) {
@@ -305,7 +310,8 @@ public final class GrpcClient implements Client, LastingData.Source {
       return;
     }
     RUNNING.remove(this);
-    env.loop()
+    seams
+        .loop()
         .execute(
             () -> {
               watches.close();

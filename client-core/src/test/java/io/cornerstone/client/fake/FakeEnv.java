@@ -2,7 +2,7 @@ package io.cornerstone.client.fake;
 
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.internal.callback.Callbacks;
-import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.env.ClientSeams;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.transport.Transport;
 import java.util.Random;
@@ -33,8 +33,8 @@ public final class FakeEnv implements Loop {
   /** A transport that never connects, for components that get their stream from elsewhere. */
   public Transport transport(Executor callbacks) {
     ClientConfig config = ClientConfig.DEFAULT;
-    Env env =
-        new Env(
+    ClientSeams seams =
+        new ClientSeams(
             () -> nanos,
             () -> TimeUnit.NANOSECONDS.toMillis(wallNanos),
             this,
@@ -43,7 +43,7 @@ public final class FakeEnv implements Loop {
             () -> 1);
     return new Transport(
         config,
-        env,
+        seams,
         new Callbacks(
             callbacks,
             () -> {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.internal.callback.Callbacks;
-import io.cornerstone.client.internal.env.SystemEnv;
+import io.cornerstone.client.internal.env.SystemSeams;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -44,7 +44,7 @@ class WakeupsTest {
 
   @Test
   void userCodeOnADirectExecutorRunsOutsideTheBatch() {
-    Callbacks direct = new Callbacks(Runnable::run, SystemEnv::callbackPool);
+    Callbacks direct = new Callbacks(Runnable::run, SystemSeams::callbackPool);
     Wakeups.batch(
         () -> {
           defer("earlier");

@@ -38,7 +38,7 @@ public final class SentTxns {
     Network network = world.clients().of(process.name(), threads, own);
     return GrpcClient.start(
         own,
-        ClientLoop.env(threads, address -> new Recorded(network.connect(address))),
+        ClientLoop.seams(threads, address -> new Recorded(network.connect(address))),
         new ProcessExecutor(threads));
   }
 

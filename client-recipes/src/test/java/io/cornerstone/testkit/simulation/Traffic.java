@@ -64,7 +64,7 @@ public final class Traffic {
     Client client =
         GrpcClient.start(
             config,
-            ClientLoop.env(threads, address -> new Counted(network.connect(address))),
+            ClientLoop.seams(threads, address -> new Counted(network.connect(address))),
             new ProcessExecutor(threads));
     var unused =
         client.observe(

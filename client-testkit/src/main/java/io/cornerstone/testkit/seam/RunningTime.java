@@ -3,7 +3,7 @@ package io.cornerstone.testkit.seam;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.internal.env.ClientClock;
-import io.cornerstone.client.internal.env.SystemEnv;
+import io.cornerstone.client.internal.env.SystemSeams;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
@@ -47,12 +47,12 @@ public final class RunningTime implements ClientClock {
 
   /** Gives the clock to new clients of a member in this JVM. Other servers keep the real time. */
   public static void shareWithClientsOf(String endpoint) {
-    SystemEnv.setClock(endpoint, OF_JVM);
+    SystemSeams.setClock(endpoint, OF_JVM);
   }
 
   /** Another server may get the member's port. */
   public static void forget(String endpoint) {
-    SystemEnv.setClock(endpoint, null);
+    SystemSeams.setClock(endpoint, null);
   }
 
   static boolean hasDebugger(List<String> jvmOptions) {

@@ -47,7 +47,7 @@ public final class SimulatedProcess extends SimulatedMachine {
     final ClientConfig own = requireNonNull(config, "config").withEndpoints(cluster.endpoints());
     return GrpcClient.start(
         own,
-        ClientLoop.env(threads, world.clients().of(name(), threads, own)),
+        ClientLoop.seams(threads, world.clients().of(name(), threads, own)),
         new ProcessExecutor(threads)); // The user may shut down the other one.
   }
 

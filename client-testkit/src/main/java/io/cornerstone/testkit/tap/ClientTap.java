@@ -2,7 +2,7 @@ package io.cornerstone.testkit.tap;
 
 import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.client.internal.env.ChannelWrapper;
-import io.cornerstone.client.internal.env.SystemEnv;
+import io.cornerstone.client.internal.env.SystemSeams;
 import io.cornerstone.testkit.wire.TcpProxy;
 import io.grpc.ManagedChannel;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ public final class ClientTap implements ChannelWrapper {
 
   /** Gives a tap to each client that this JVM creates from now on. Idempotent. */
   public static void install() {
-    SystemEnv.setWrappers(ClientTap::new);
+    SystemSeams.setWrappers(ClientTap::new);
   }
 
   /** Returns the tap of a client; empty if the client is older than the first cluster. */

@@ -85,7 +85,7 @@ final class RoutedClient implements Network, Names {
               default -> List.of("http://members.test:2379");
             });
     this.client =
-        GrpcClient.start(config, ClientLoop.env(threads, this), new ProcessExecutor(threads));
+        GrpcClient.start(config, ClientLoop.seams(threads, this), new ProcessExecutor(threads));
   }
 
   /** Cuts a member off from the other members. Clients still reach it. */

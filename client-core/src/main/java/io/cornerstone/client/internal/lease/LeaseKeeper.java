@@ -107,8 +107,8 @@ public final class LeaseKeeper {
       Function<StreamKeeper.Handler<LeaseKeepAliveResponse>, MessageStream<LeaseKeepAliveRequest>>
           streams) {
     this.transport = transport;
-    this.loop = transport.env().loop();
-    this.clock = new SuspendDetector(transport.env(), () -> loop.execute(this::tick));
+    this.loop = transport.seams().loop();
+    this.clock = new SuspendDetector(transport.seams(), () -> loop.execute(this::tick));
     this.unanswered = new UnansweredRenewals(transport);
     this.stream = streams.apply(new StreamHandler());
     this.gate = new HistoryGate<>(transport.history(), loop, new GatedAnswers());

@@ -1,6 +1,6 @@
 package io.cornerstone.client.internal.lease;
 
-import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.env.ClientSeams;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -25,7 +25,7 @@ final class SuspendDetector {
    */
   private static final long READING_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(50);
 
-  private final Env env;
+  private final ClientSeams seams;
   private final Runnable onSuspended;
   private final AtomicReference<Seen> seen;
 
@@ -45,19 +45,19 @@ final class SuspendDetector {
   private record Seen(long lead, Detections detections) {}
 
   /** Creates a detector. After each detection, the action runs on the thread that read the time. */
-  SuspendDetector(Env env, Runnable onSuspended) {
-    this.env = env;
+  SuspendDetector(ClientSeams seams, Runnable onSuspended) {
+    this.seams = seams;
     this.onSuspended = onSuspended;
-    long now = env.clock().nanos();
+    long now = seams.clock().nanos();
     this.seen = new AtomicReference<>(new Seen(wallNanos() - now, new Detections(0, now)));
   }
 
   /** The monotonic time. */
   long now() {
     while (true) {
-      long before = env.clock().nanos();
+      long before = seams.clock().nanos();
       long wall = wallNanos();
-      long now = env.clock().nanos();
+      long now = seams.clock().nanos();
       if (now - before <= READING_NANOS_MAX) {
         compare(now, wall - now);
         return now;
@@ -100,6 +100,6 @@ final class SuspendDetector {
   }
 
   private long wallNanos() {
-    return TimeUnit.MILLISECONDS.toNanos(env.wallMillis().getAsLong());
+    return TimeUnit.MILLISECONDS.toNanos(seams.wallMillis().getAsLong());
   }
 }

@@ -163,7 +163,7 @@ public record GrpcLeases(Transport transport, LeaseKeeper keeper, Duration timeo
   }
 
   private LeaseId randomId() {
-    return new LeaseId(transport.env().leaseIds().getAsLong());
+    return new LeaseId(transport.seams().leaseIds().getAsLong());
   }
 
   /**

@@ -147,7 +147,7 @@ record PagedCalls(Transport transport, Duration timeout) {
     }
 
     private Duration left() {
-      return Duration.ofNanos(deadlineNanos - transport.env().clock().nanos());
+      return Duration.ofNanos(deadlineNanos - transport.seams().clock().nanos());
     }
   }
 }

@@ -49,7 +49,7 @@ final class Attempt<Q, P> extends ClientCall.Listener<P> implements ConnectionCh
     this.transport = transport;
     this.endpoint = endpoint;
     this.connection = endpoint.connection();
-    this.startedAt = transport.env().clock().nanos();
+    this.startedAt = transport.seams().clock().nanos();
     this.token = token;
     this.timeoutNanos = timeoutNanos;
     this.onClosed = onClosed;
@@ -81,7 +81,7 @@ final class Attempt<Q, P> extends ClientCall.Listener<P> implements ConnectionCh
     }
     if (!connected) {
       long connectNanos = transport.config().connectTimeout().toNanos();
-      connectTimer = transport.env().loop().schedule(connectNanos, this::giveUpConnecting);
+      connectTimer = transport.seams().loop().schedule(connectNanos, this::giveUpConnecting);
     }
   }
 
@@ -112,7 +112,7 @@ final class Attempt<Q, P> extends ClientCall.Listener<P> implements ConnectionCh
   }
 
   boolean isLate() {
-    return transport.env().clock().nanos() - due >= 0;
+    return transport.seams().clock().nanos() - due >= 0;
   }
 
   private void cancelCall(String why) {

@@ -143,10 +143,10 @@ public final class ConnectionCheck {
 
   private void after(long nanos, Runnable task) {
     timer.cancel(); // A task that is repeated for lack of heap may have set one already.
-    timer = transport.env().loop().scheduleRepeatable(Math.max(0, nanos), task);
+    timer = transport.seams().loop().scheduleRepeatable(Math.max(0, nanos), task);
   }
 
   private long now() {
-    return transport.env().clock().nanos();
+    return transport.seams().clock().nanos();
   }
 }

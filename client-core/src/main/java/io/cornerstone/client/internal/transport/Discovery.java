@@ -3,7 +3,7 @@ package io.cornerstone.client.internal.transport;
 import io.cornerstone.client.internal.address.Address;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.address.Names;
-import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.env.ClientSeams;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.internal.environment.BackoffPolicy;
 import io.cornerstone.internal.text.Log;
@@ -35,7 +35,7 @@ final class Discovery {
   /** Minimum time between two lookups, if all members fail. */
   private static final long REFRESH_NANOS_MIN_IN_OUTAGE = TimeUnit.SECONDS.toNanos(1);
 
-  private final Env env;
+  private final ClientSeams seams;
   private final BackoffPolicy backoff;
   private final EndpointPool pool;
   private final List<EndpointSpec> specs;
@@ -46,8 +46,12 @@ final class Discovery {
   private boolean closed;
 
   Discovery(
-      Env env, BackoffPolicy backoff, EndpointPool pool, List<EndpointSpec> specs, Names names) {
-    this.env = env;
+      ClientSeams seams,
+      BackoffPolicy backoff,
+      EndpointPool pool,
+      List<EndpointSpec> specs,
+      Names names) {
+    this.seams = seams;
     this.backoff = backoff;
     this.pool = pool;
     this.specs = specs;
@@ -66,7 +70,7 @@ final class Discovery {
   void start() {
     pool.set(configured());
     if (!sources.isEmpty()) {
-      env.loop().execute(() -> sources.values().forEach(Source::lookUp));
+      seams.loop().execute(() -> sources.values().forEach(Source::lookUp));
     }
   }
 
@@ -82,7 +86,7 @@ final class Discovery {
   /** Resolves the names again, because a member has failed. Thread-safe. */
   void memberFailed() {
     if (!sources.isEmpty()) {
-      env.loop().execute(() -> sources.values().forEach(Source::lookUpSoon));
+      seams.loop().execute(() -> sources.values().forEach(Source::lookUpSoon));
     }
   }
 
@@ -163,7 +167,7 @@ final class Discovery {
 
     void lookUpSoon() {
       long pause = pool.hasHealthy() ? REFRESH_NANOS_MIN : REFRESH_NANOS_MIN_IN_OUTAGE;
-      if (env.clock().nanos() - lookedUpAt >= pause) {
+      if (seams.clock().nanos() - lookedUpAt >= pause) {
         lookUp();
       }
     }
@@ -174,21 +178,22 @@ final class Discovery {
       }
       lookingUp = true;
       timer.cancel();
-      env.blocking()
+      seams
+          .blocking()
           .execute(
               () -> {
                 try {
                   List<Address> addresses = names.lookUp(spec);
-                  env.loop().execute(() -> lookedUp(addresses, null));
+                  seams.loop().execute(() -> lookedUp(addresses, null));
                 } catch (IOException | RuntimeException e) {
-                  env.loop().execute(() -> lookedUp(List.of(), e));
+                  seams.loop().execute(() -> lookedUp(List.of(), e));
                 }
               });
     }
 
     private void lookedUp(List<Address> addresses, @Nullable Exception refused) {
       lookingUp = false;
-      lookedUpAt = env.clock().nanos();
+      lookedUpAt = seams.clock().nanos();
       if (refused == null) {
         if (failures > 0) {
           LOG.info("endpoint {} has recovered and is resolved again", spec);
@@ -208,7 +213,7 @@ final class Discovery {
       }
       boolean isUrgent = refused != null && pool.isEmpty();
       long pause = isUrgent ? backoff.pauseNanos(failures) : backoff.jittered(REFRESH_NANOS);
-      timer = env.loop().schedule(pause, this::lookUp);
+      timer = seams.loop().schedule(pause, this::lookUp);
       wake();
     }
 

@@ -186,7 +186,7 @@ final class Download<Q, P, R> {
       logins++;
       hasMessages = false;
       transport
-          .env()
+          .seams()
           .loop()
           .execute(() -> transport.pauses().begin(pause, () -> begin(stream.request)));
       return;
@@ -251,7 +251,7 @@ final class Download<Q, P, R> {
   private final class Stream extends ClientCall.Listener<P> implements ConnectionCheck.Waiter {
     private final Endpoint endpoint;
     private final Connection connection;
-    private final long startedAt = transport.env().clock().nanos();
+    private final long startedAt = transport.seams().clock().nanos();
     private final Q request;
     private final SentMark mark = new SentMark();
     private final @Nullable String token = transport.tokens().current();
@@ -282,7 +282,7 @@ final class Download<Q, P, R> {
 
     void requestNext() {
       if (!isEndless()) {
-        silence = transport.env().loop().schedule(silenceMaxNanos, this::cancelForSilence);
+        silence = transport.seams().loop().schedule(silenceMaxNanos, this::cancelForSilence);
       }
       call.request(1);
     }
@@ -315,7 +315,7 @@ final class Download<Q, P, R> {
     @Override
     public void onClose(Status status, Metadata trailers) {
       if (isEndless()) {
-        transport.env().loop().execute(() -> connection.remove(this));
+        transport.seams().loop().execute(() -> connection.remove(this));
       }
       tasks.execute(() -> closed(this, status));
     }

@@ -113,7 +113,7 @@ final class HistoryProbes implements Members {
         result.whenComplete(
             (value, late) ->
                 transport
-                    .env()
+                    .seams()
                     .loop()
                     .execute(
                         () -> {

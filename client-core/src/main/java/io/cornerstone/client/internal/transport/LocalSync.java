@@ -33,7 +33,7 @@ final class LocalSync {
 
   /** Updates the endpoints now, and after each change until the client closes. */
   void start() {
-    changes = member.onChange(() -> transport.env().loop().execute(this::update));
+    changes = member.onChange(() -> transport.seams().loop().execute(this::update));
     update();
   }
 

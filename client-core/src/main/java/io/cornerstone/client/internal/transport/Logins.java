@@ -66,7 +66,7 @@ final class Logins {
     afterRead = () -> send(passwords(), then);
     Loop.Timer limit =
         transport.pauses().begin(READ_NANOS_MAX, () -> goOn(file + " was not read in time"));
-    transport.env().blocking().execute(() -> read(file, limit));
+    transport.seams().blocking().execute(() -> read(file, limit));
   }
 
   /** Runs on a thread for blocking tasks. */
@@ -80,7 +80,7 @@ final class Logins {
     }
     Runnable report = outcome;
     transport
-        .env()
+        .seams()
         .loop()
         .execute(
             () -> {
@@ -157,6 +157,6 @@ final class Logins {
                 AuthenticateRequest.newBuilder().setName(user).setPassword(password).build())
             .whenComplete(
                 (token, failure) ->
-                    transport.env().loop().execute(() -> answered.accept(token, failure)));
+                    transport.seams().loop().execute(() -> answered.accept(token, failure)));
   }
 }

@@ -58,7 +58,7 @@ final class MemberSync {
   void start() {
     if (intervalNanos > 0 && !transport.isClosed()) {
       timer =
-          transport.env().loop().schedule(transport.backoff().jittered(intervalNanos), this::ask);
+          transport.seams().loop().schedule(transport.backoff().jittered(intervalNanos), this::ask);
     }
   }
 
@@ -155,6 +155,6 @@ final class MemberSync {
     CompletableFuture<MemberListResponse> unused =
         future.whenComplete(
             (answer, failure) ->
-                transport.env().loop().execute(() -> then.accept(answer, failure)));
+                transport.seams().loop().execute(() -> then.accept(answer, failure)));
   }
 }

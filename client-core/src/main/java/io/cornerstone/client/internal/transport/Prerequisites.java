@@ -64,7 +64,7 @@ final class Prerequisites {
       long nanosMax,
       Consumer<@Nullable Failure> then) {
     Prerequisites wait = new Prerequisites(transport, pool, needsToken, then);
-    transport.env().loop().execute(() -> wait.start(nanosMax));
+    transport.seams().loop().execute(() -> wait.start(nanosMax));
   }
 
   private void start(long nanosMax) {

@@ -57,7 +57,7 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
    * a linearizable read. A refusal is a success too. The deadline is the connect timeout.
    */
   static void send(Transport transport, Endpoint endpoint) {
-    long now = transport.env().clock().nanos();
+    long now = transport.seams().clock().nanos();
     endpoint.wake(now);
     Connection connection = endpoint.connection();
     read(
@@ -167,6 +167,6 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
     }
     Failure failure =
         status.isOk() ? null : Statuses.failure(connection.endpoint(), mark.isSent(), status);
-    transport.env().loop().execute(() -> then.accept(failure == null ? answer : null, failure));
+    transport.seams().loop().execute(() -> then.accept(failure == null ? answer : null, failure));
   }
 }

@@ -23,7 +23,7 @@ record Redial(Transport transport, Connection old, Connection candidate, Pauses 
   static boolean defers(Endpoint endpoint, long nanosMax, Runnable retry) {
     Redial redial = endpoint.redial;
     if (redial != null) {
-      redial.transport.env().loop().execute(() -> redial.deferred.begin(nanosMax, retry));
+      redial.transport.seams().loop().execute(() -> redial.deferred.begin(nanosMax, retry));
     }
     return redial != null;
   }
@@ -67,7 +67,7 @@ record Redial(Transport transport, Connection old, Connection candidate, Pauses 
     if (winner == old) {
       old.succeeded();
     } else if (winner == null) {
-      transport.pool().failed(old, SILENCE, transport.env().clock().nanos()); // May dial again.
+      transport.pool().failed(old, SILENCE, transport.seams().clock().nanos()); // May dial again.
     }
     deferred.close();
   }

@@ -342,12 +342,12 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     boolean atOnce = failures == 0 && transport.pool().hasHealthy();
     failures++;
     long pause = atOnce ? 0 : transport.backoff().pauseNanos(failures);
-    reopenTimer = transport.env().loop().schedule(pause, this::reopen);
+    reopenTimer = transport.seams().loop().schedule(pause, this::reopen);
     reopening = true; // Only now, since the timer needs heap.
   }
 
   private long now() {
-    return transport.env().clock().nanos();
+    return transport.seams().clock().nanos();
   }
 
   /** One stream over gRPC. */
@@ -381,7 +381,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       call.start(this, headers);
       call.request(1);
       long connectNanos = transport.config().connectTimeout().toNanos();
-      connectTimer = transport.env().loop().schedule(connectNanos, this::giveUpConnecting);
+      connectTimer = transport.seams().loop().schedule(connectNanos, this::giveUpConnecting);
     }
 
     private void giveUpConnecting() {
@@ -429,7 +429,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       long bytes = (long) message.getSerializedSize() + OVERHEAD_BYTES;
       boolean isFull = waitingBytes.addAndGet(bytes) > WAITING_BYTES_MAX;
       Runnable delivery = () -> handle(message, bytes, isFull);
-      transport.env().loop().execute(() -> arrived(message, delivery));
+      transport.seams().loop().execute(() -> arrived(message, delivery));
       if (!isFull) {
         call.request(1);
       }
@@ -452,7 +452,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     @Override
     public void onClose(Status status, Metadata trailers) {
       Failure failure = Statuses.streamLoss(endpoint, mark.isSent(), status);
-      transport.env().loop().execute(() -> lost(this, failure));
+      transport.seams().loop().execute(() -> lost(this, failure));
     }
   }
 }

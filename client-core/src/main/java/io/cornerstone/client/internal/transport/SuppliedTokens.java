@@ -49,7 +49,7 @@ final class SuppliedTokens {
 
   /** Calls back on the client loop, with a token or with a failure. */
   void request(BiConsumer<@Nullable String, @Nullable Throwable> then) {
-    long idleNanos = transport.env().clock().nanos() - answeredAt;
+    long idleNanos = transport.seams().clock().nanos() - answeredAt;
     boolean isQuick = idleNanos < 2 * PAUSE_NANOS_MAX;
     quickRequests = isQuick ? Math.min(quickRequests + 1, Short.MAX_VALUE) : 1;
     long pause =
@@ -74,17 +74,17 @@ final class SuppliedTokens {
     }
     whyMissing = RUNNING;
     FutureTask<String> task = new FutureTask<>(this::supply);
-    Loop loop = transport.env().loop();
+    Loop loop = transport.seams().loop();
     Loop.Timer limit =
         transport.pauses().begin(TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS), () -> giveUp(task));
     Runnable ended =
         () -> {
           limit.cancel();
-          answeredAt = transport.env().clock().nanos();
+          answeredAt = transport.seams().clock().nanos();
           report(task, then);
         };
     transport
-        .env()
+        .seams()
         .blocking()
         .execute(
             () -> {

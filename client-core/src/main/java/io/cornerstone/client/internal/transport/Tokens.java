@@ -3,7 +3,7 @@ package io.cornerstone.client.internal.transport;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.TlsFiles;
-import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.env.ClientSeams;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
@@ -155,7 +155,7 @@ final class Tokens {
    */
   void unanswered(@Nullable String token, Endpoint endpoint) {
     if (token != null && areUsed() && SIMPLE.matcher(token).matches()) {
-      transport.env().loop().execute(() -> check(token, endpoint));
+      transport.seams().loop().execute(() -> check(token, endpoint));
     }
   }
 
@@ -183,8 +183,8 @@ final class Tokens {
       return;
     }
     EtcdException recent = wrongLogin;
-    if (recent != null && transport.env().clock().nanos() - wrongLoginAt < REFUSAL_NANOS) {
-      transport.env().loop().execute(() -> then.accept(recent));
+    if (recent != null && transport.seams().clock().nanos() - wrongLoginAt < REFUSAL_NANOS) {
+      transport.seams().loop().execute(() -> then.accept(recent));
       return;
     }
     waiting.add(then);
@@ -195,7 +195,7 @@ final class Tokens {
    * Adds a listener that is called on the client loop after a token was replaced before its end.
    */
   void onRenewed(Runnable listener) {
-    transport.env().loop().execute(() -> renewed.add(listener));
+    transport.seams().loop().execute(() -> renewed.add(listener));
   }
 
   /** What a call has waited for if no request for a token has ended. */
@@ -226,7 +226,7 @@ final class Tokens {
     loggingIn = false;
     EtcdException refused = failure == null ? null : unwrapped(failure);
     wrongLogin = refused != null && Logins.isWrongLogin(refused) ? refused : null;
-    wrongLoginAt = transport.env().clock().nanos();
+    wrongLoginAt = transport.seams().clock().nanos();
     if (refused != null && refused.error().equals(Optional.of(EtcdError.AUTH_NOT_ENABLED))) {
       current = NONE;
       refused = null;
@@ -277,24 +277,24 @@ final class Tokens {
   }
 
   private void note(@Nullable String token) {
-    Env env = transport.env();
+    ClientSeams seams = transport.seams();
     OptionalLong nanos =
         token == null
             ? OptionalLong.empty()
             : TokenLifetime.nanos(
-                token, transport.config().tokenTtl().orElse(null), env.wallMillis().getAsLong());
+                token, transport.config().tokenTtl().orElse(null), seams.wallMillis().getAsLong());
     ends = nanos.isPresent();
-    endsAt = env.clock().nanos() + nanos.orElse(0);
+    endsAt = seams.clock().nanos() + nanos.orElse(0);
   }
 
   /** Schedules the renewal after 60 % of the remaining lifetime, also after a failed renewal. */
   private void renewLater(@Nullable String token) {
     renewal.cancel();
-    long left = endsAt - transport.env().clock().nanos();
+    long left = endsAt - transport.seams().clock().nanos();
     if (ends && left > 0 && !transport.isClosed()) {
       long pause = transport.backoff().jittered((long) (left * RENEWED_AT));
       renewal =
-          transport.env().loop().schedule(Math.max(RENEWAL_NANOS_MIN, pause), () -> renew(token));
+          transport.seams().loop().schedule(Math.max(RENEWAL_NANOS_MIN, pause), () -> renew(token));
     }
   }
 
@@ -307,7 +307,7 @@ final class Tokens {
             || tls.sharedSecretKey().isPresent();
     if (hasCertificate && !transport.isClosed()) {
       long pause = transport.backoff().jittered(RENEWAL_NANOS_MIN);
-      renewal = transport.env().loop().schedule(pause, () -> renew(NONE));
+      renewal = transport.seams().loop().schedule(pause, () -> renew(NONE));
     }
   }
 

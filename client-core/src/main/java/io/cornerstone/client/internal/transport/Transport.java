@@ -9,7 +9,7 @@ import io.cornerstone.client.internal.address.DnsNames;
 import io.cornerstone.client.internal.address.EndpointSpec;
 import io.cornerstone.client.internal.address.Names;
 import io.cornerstone.client.internal.callback.ClientFuture;
-import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.env.ClientSeams;
 import io.cornerstone.client.internal.history.HistoryTracker;
 import io.cornerstone.client.internal.local.LocalChannel;
 import io.cornerstone.client.internal.local.LocalMember;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends single calls and streams to the endpoints of the cluster. */
 public final class Transport {
   private final ClientConfig config;
-  private final Env env;
+  private final ClientSeams seams;
   private final Executor callbacks;
   private final Observers observers;
   private final BackoffPolicy backoff;
@@ -47,24 +47,26 @@ public final class Transport {
 
   private volatile boolean closed;
 
-  public Transport(ClientConfig config, Env env, Executor callbacks) {
-    this(config, env, callbacks, null);
+  public Transport(ClientConfig config, ClientSeams seams, Executor callbacks) {
+    this(config, seams, callbacks, null);
   }
 
   /**
    * @param local the member in this JVM, which replaces the configured endpoints; null for none
    */
-  public Transport(ClientConfig config, Env env, Executor callbacks, @Nullable LocalMember local) {
+  public Transport(
+      ClientConfig config, ClientSeams seams, Executor callbacks, @Nullable LocalMember local) {
     this.config = config;
-    this.env = env;
+    this.seams = seams;
     this.callbacks = callbacks;
     this.observers = new Observers(callbacks);
-    this.deadlines = new Deadlines(env.clock(), env.loop());
-    this.openCalls = new OpenCalls(env.clock());
-    this.backoff = new BackoffPolicy(config.backoffFirst(), config.backoffMax(), env.random());
-    this.pauses = new Pauses(env.loop());
-    this.pool = new EndpointPool(config, env.clock(), backoff, env.network(), new HealthListener());
-    pool.setWrapper(env.wrapper());
+    this.deadlines = new Deadlines(seams.clock(), seams.loop());
+    this.openCalls = new OpenCalls(seams.clock());
+    this.backoff = new BackoffPolicy(config.backoffFirst(), config.backoffMax(), seams.random());
+    this.pauses = new Pauses(seams.loop());
+    this.pool =
+        new EndpointPool(config, seams.clock(), backoff, seams.network(), new HealthListener());
+    pool.setWrapper(seams.wrapper());
     // Parses all endpoints before a channel is opened, so that a malformed one leaks nothing.
     List<EndpointSpec> specs =
         local != null
@@ -74,17 +76,17 @@ public final class Transport {
                 .toList();
     pool.setConfigured(new ConfiguredEndpoints(specs));
     if (local != null) {
-      pool.setLocal(new LocalChannel(local, env.loop(), config.callbackExecutor().isEmpty()));
+      pool.setLocal(new LocalChannel(local, seams.loop(), config.callbackExecutor().isEmpty()));
     }
     this.localSync = local == null ? null : new LocalSync(this, local);
-    this.discovery = new Discovery(env, backoff, pool, specs, names(env));
+    this.discovery = new Discovery(seams, backoff, pool, specs, names(seams));
     this.tokens = new Tokens(this);
-    this.history = new HistoryTracker(env.loop(), new HistoryProbes(this));
+    this.history = new HistoryTracker(seams.loop(), new HistoryProbes(this));
     this.memberSync = new MemberSync(this, specs);
   }
 
-  private static Names names(Env env) {
-    return env.network() instanceof Names simulated ? simulated : new DnsNames();
+  private static Names names(ClientSeams seams) {
+    return seams.network() instanceof Names simulated ? simulated : new DnsNames();
   }
 
   /**
@@ -95,11 +97,11 @@ public final class Transport {
     discovery.start();
     if (localSync != null) {
       localSync.update(); // Before the loop runs, so that the first call knows all endpoints.
-      env.loop().execute(localSync::start);
+      seams.loop().execute(localSync::start);
       return;
     }
-    env.loop().execute(memberSync::start);
-    if (env.network() == null) { // A simulated client has no address that could be mistyped.
+    seams.loop().execute(memberSync::start);
+    if (seams.network() == null) { // A simulated client has no address that could be mistyped.
       IdleCheck.schedule(this);
     }
   }
@@ -148,7 +150,9 @@ public final class Transport {
   /** Runs a task on the client loop after the pause of a retry, or when the client is closed. */
   public void afterPause(int failures, Duration max, Runnable task) {
     long nanosMax = Math.max(0, TimeLimits.nanos(max));
-    env.loop().execute(() -> pauses.begin(Math.min(backoff.pauseNanos(failures), nanosMax), task));
+    seams
+        .loop()
+        .execute(() -> pauses.begin(Math.min(backoff.pauseNanos(failures), nanosMax), task));
   }
 
   /** The login call, which has no token. It completes on the client loop. */
@@ -167,13 +171,13 @@ public final class Transport {
     if (config.tokenSupplier().isEmpty()) {
       return call(spec, request, timeout);
     }
-    long deadline = env.clock().nanos() + TimeLimits.nanos(timeout);
+    long deadline = seams.clock().nanos() + TimeLimits.nanos(timeout);
     return new UnaryCall<>(this, pool, spec, request, 0)
         .startWithoutToken(timeout)
         .exceptionallyCompose(
             failure ->
                 Tokens.demandsUser(failure)
-                    ? call(spec, request, Duration.ofNanos(deadline - env.clock().nanos()))
+                    ? call(spec, request, Duration.ofNanos(deadline - seams.clock().nanos()))
                     : ParkingFuture.failedFuture(failure));
   }
 
@@ -252,16 +256,16 @@ public final class Transport {
     @Override
     public void onRedial(Connection old) {
       Connection candidate = old.endpoint().dial(old.remote());
-      Redial redial = new Redial(Transport.this, old, candidate, new Pauses(env.loop()));
+      Redial redial = new Redial(Transport.this, old, candidate, new Pauses(seams.loop()));
       old.endpoint().redial = redial;
-      env.loop().execute(redial::start);
+      seams.loop().execute(redial::start);
     }
 
     @Override
     public void onFailed() {
       discovery.memberFailed();
       if (localSync != null) {
-        env.loop().execute(localSync::update);
+        seams.loop().execute(localSync::update);
       }
     }
   }
@@ -321,8 +325,8 @@ public final class Transport {
     return config;
   }
 
-  public Env env() {
-    return env;
+  public ClientSeams seams() {
+    return seams;
   }
 
   public Executor callbacks() {
@@ -375,7 +379,8 @@ public final class Transport {
    */
   public void close() {
     closed = true;
-    env.loop()
+    seams
+        .loop()
         .execute(
             () -> {
               tokens.close();
@@ -386,6 +391,6 @@ public final class Transport {
               discovery.close();
               pauses.close();
             });
-    pool.shutdownNow(env.loop()::end);
+    pool.shutdownNow(seams.loop()::end);
   }
 }

@@ -100,7 +100,10 @@ final class UnaryCall<Q, P, R> {
     observe();
     transport.openCalls().started();
     if (spec.waits()) {
-      transport.env().loop().execute(() -> prepared(null)); // The loop owns the connection's check.
+      transport
+          .seams()
+          .loop()
+          .execute(() -> prepared(null)); // The loop owns the connection's check.
     } else {
       attempt();
     }
@@ -116,7 +119,7 @@ final class UnaryCall<Q, P, R> {
   /** Lets the future complete on the client loop. Called before the start. */
   UnaryCall<Q, P, R> onLoop() {
     isOnLoop = true;
-    future = new ClientFuture<>(transport.env().loop());
+    future = new ClientFuture<>(transport.seams().loop());
     return this;
   }
 
@@ -228,7 +231,7 @@ final class UnaryCall<Q, P, R> {
 
   private void closed(Attempt<Q, P> attempt, Status status, @Nullable P answer) {
     if (spec.waits()) {
-      transport.env().loop().execute(() -> attempt.connection.remove(attempt));
+      transport.seams().loop().execute(() -> attempt.connection.remove(attempt));
     }
     if (status.isOk() && answer != null) {
       attempt.connection.succeeded();
@@ -237,7 +240,7 @@ final class UnaryCall<Q, P, R> {
           || transport.history().accepts(attempt.history, attempt.floor, request, answer)) {
         succeed(answer, attempt.endpoint);
       } else {
-        transport.env().loop().execute(() -> checkHistory(attempt, answer));
+        transport.seams().loop().execute(() -> checkHistory(attempt, answer));
       }
       return;
     }
@@ -251,7 +254,7 @@ final class UnaryCall<Q, P, R> {
     Failure failure = request instanceof MessageLite sent ? reported.ofRequest(sent) : reported;
     if (!withoutToken && transport.tokens().isRejected(attempt.token, failure.error())) {
       transport.tokens().discard(attempt.token);
-      transport.env().loop().execute(() -> retryWithNewToken(failure, attempt.endpoint));
+      transport.seams().loop().execute(() -> retryWithNewToken(failure, attempt.endpoint));
       return;
     }
     if (attempt.isLate() && !spec.isWrite()) { // A write may wait for a lock.
@@ -272,14 +275,14 @@ final class UnaryCall<Q, P, R> {
     if (transport.isClosed()) {
       fail(failure, endpoint);
     } else if (failure.isOverload()) {
-      transport.env().loop().execute(() -> retryWhenLessBusy(failure, endpoint));
+      transport.seams().loop().execute(() -> retryWhenLessBusy(failure, endpoint));
     } else if (failure.isResponseTooLarge() && ifTooLarge != null) {
       fallBack(ifTooLarge, failure, endpoint);
     } else if (failure.error() == EtcdError.LEASE_NOT_FOUND && pool.size() > 1) {
       // This refusal ends sessions, so it must not come from another cluster.
       checkCluster(failure, endpoint, Verdict.FOREIGN, () -> retry(failure, endpoint));
     } else if (failure.mayRetry(!spec.mayRepeat())) {
-      transport.env().loop().execute(() -> retry(failure, endpoint));
+      transport.seams().loop().execute(() -> retry(failure, endpoint));
     } else {
       fail(failure, endpoint);
     }
@@ -378,7 +381,7 @@ final class UnaryCall<Q, P, R> {
                     }
                   });
         };
-    transport.env().loop().execute(check);
+    transport.seams().loop().execute(check);
   }
 
   private Loop.Timer failAtDeadline(Failure failure, Endpoint endpoint) {
@@ -463,6 +466,6 @@ final class UnaryCall<Q, P, R> {
   }
 
   private long now() {
-    return transport.env().clock().nanos();
+    return transport.seams().clock().nanos();
   }
 }

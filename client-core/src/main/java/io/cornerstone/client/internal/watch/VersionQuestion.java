@@ -41,7 +41,7 @@ final class VersionQuestion {
         call.whenComplete(
             (rule, failure) ->
                 transport
-                    .env()
+                    .seams()
                     .loop()
                     .execute(() -> answered(call, failure == null ? rule : after(failure))));
   }

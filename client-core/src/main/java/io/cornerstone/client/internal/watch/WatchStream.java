@@ -112,9 +112,9 @@ final class WatchStream {
       Function<StreamKeeper.Handler<WatchResponse>, MessageStream<WatchRequest>> streams,
       CompactionRule rule) {
     this.transport = transport;
-    this.loop = transport.env().loop();
+    this.loop = transport.seams().loop();
     this.mux = new WatchMux(new MuxOutput(), rule);
-    this.nextWarningNanos = transport.env().clock().nanos();
+    this.nextWarningNanos = transport.seams().clock().nanos();
     this.version = new VersionQuestion(transport, this::versionAnswered);
     this.stream = streams.apply(new StreamHandler());
     this.gate = new HistoryGate<>(transport.history(), loop, new GatedResponses());
@@ -122,7 +122,7 @@ final class WatchStream {
   }
 
   private static WatchIds newIds(MessageStream<WatchRequest> stream, Transport transport) {
-    return new WatchIds(stream::send, transport.env().random()::nextLong);
+    return new WatchIds(stream::send, transport.seams().random()::nextLong);
   }
 
   /** The number of watchers that have not ended. Thread-safe. */
@@ -252,7 +252,7 @@ final class WatchStream {
   }
 
   private boolean isWarningDue() {
-    long now = transport.env().clock().nanos();
+    long now = transport.seams().clock().nanos();
     boolean isDue = now - nextWarningNanos >= 0;
     if (isDue) {
       nextWarningNanos = now + WARNING_INTERVAL_NANOS;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
 class CallbackPoolTest {
-  private final ThreadPoolExecutor pool = SystemEnv.callbackPool();
+  private final ThreadPoolExecutor pool = SystemSeams.callbackPool();
 
   @AfterEach
   void close() {

@@ -9,20 +9,20 @@ class ReplacedClockTest {
   private static final ClientClock STOPPED = () -> 0;
 
   private static ClientClock clockOf(String... endpoints) {
-    Env env = SystemEnv.create(new OwnThreads(), List.of(endpoints));
-    env.loop().end();
-    return env.clock();
+    ClientSeams seams = SystemSeams.create(new OwnThreads(), List.of(endpoints));
+    seams.loop().end();
+    return seams.clock();
   }
 
   @Test
   void aClientHasTheClockOnlyIfAllItsServersHave() {
-    SystemEnv.setClock("member", STOPPED);
+    SystemSeams.setClock("member", STOPPED);
     try {
       assertThat(clockOf("member")).isSameAs(STOPPED);
       assertThat(clockOf("other")).isNotSameAs(STOPPED);
       assertThat(clockOf("member", "other")).isNotSameAs(STOPPED);
     } finally {
-      SystemEnv.setClock("member", null);
+      SystemSeams.setClock("member", null);
     }
     assertThat(clockOf("member")).isNotSameAs(STOPPED);
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class KeepAliveHandleTest {
   private final Steps callbacks = new Steps();
   private final SuspendDetector clock =
-      new SuspendDetector(new FakeEnv(Runnable::run).transport(callbacks).env(), () -> {});
+      new SuspendDetector(new FakeEnv(Runnable::run).transport(callbacks).seams(), () -> {});
 
   @Test
   void deliversEarlierChangesBeforeClosed() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.internal.env.Loop;
-import io.cornerstone.client.internal.env.SystemEnv;
+import io.cornerstone.client.internal.env.SystemSeams;
 import io.cornerstone.client.lease.LeaseState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ class LackOfHeapTest {
   }
 
   private static void assertThatTheLoopRepeats(Runnable step) {
-    Loop loop = SystemEnv.create().loop();
+    Loop loop = SystemSeams.create().loop();
     CompletableFuture<Void> done = new CompletableFuture<>();
 
     loop.scheduleRepeatable(

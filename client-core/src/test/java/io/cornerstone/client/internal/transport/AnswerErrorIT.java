@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.fake.FakeEtcd;
 import io.cornerstone.client.internal.callback.Callbacks;
-import io.cornerstone.client.internal.env.Env;
-import io.cornerstone.client.internal.env.SystemEnv;
+import io.cornerstone.client.internal.env.ClientSeams;
+import io.cornerstone.client.internal.env.SystemSeams;
 import io.cornerstone.protocol.wire.KVGrpc;
 import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.protocol.wire.RangeStreamResponse;
@@ -24,10 +24,10 @@ class AnswerErrorIT {
   private static final RangeRequest REQUEST = RangeRequest.getDefaultInstance();
 
   private final FakeEtcd etcd = new FakeEtcd();
-  private final Env env = SystemEnv.create();
-  private final Callbacks callbacks = new Callbacks(null, SystemEnv::callbackPool);
+  private final ClientSeams seams = SystemSeams.create();
+  private final Callbacks callbacks = new Callbacks(null, SystemSeams::callbackPool);
   private final Transport transport =
-      new Transport(ClientConfig.DEFAULT.withEndpoints(List.of(etcd.endpoint())), env, callbacks);
+      new Transport(ClientConfig.DEFAULT.withEndpoints(List.of(etcd.endpoint())), seams, callbacks);
 
   @BeforeEach
   void start() {

@@ -6,7 +6,7 @@ import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.fake.FakeEnv;
 import io.cornerstone.client.fake.TestSeeds;
-import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.env.ClientSeams;
 import io.cornerstone.client.internal.local.LocalMember;
 import io.cornerstone.client.internal.local.LocalPort;
 import java.util.ArrayList;
@@ -22,7 +22,8 @@ class LocalSyncTest {
   private final Transport transport =
       new Transport(
           ClientConfig.DEFAULT,
-          new Env(() -> 0, () -> 0, loop, Runnable::run, new Random(TestSeeds.vary(1)), () -> 1),
+          new ClientSeams(
+              () -> 0, () -> 0, loop, Runnable::run, new Random(TestSeeds.vary(1)), () -> 1),
           Runnable::run,
           new Member());
   private List<String> others = List.of("http://127.0.0.1:1");

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.fake.FakeEtcd;
 import io.cornerstone.client.fake.TestSeeds;
-import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.env.ClientSeams;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.protocol.wire.LeaseGrpc;
 import io.cornerstone.protocol.wire.LeaseKeepAliveResponse;
@@ -21,15 +21,15 @@ class StreamKeeperIT {
   void theNextUserOpensAStreamIfThereWasNoHeapForTheTimer() {
     try (FakeEtcd server = new FakeEtcd()) {
       ClientConfig config = ClientConfig.DEFAULT.withEndpoints(List.of(server.endpoint()));
-      Env env =
-          new Env(
+      ClientSeams seams =
+          new ClientSeams(
               () -> 0,
               () -> 0,
               new BusyLoop(),
               Runnable::run,
               new Random(TestSeeds.vary(1)),
               () -> 1);
-      Transport transport = new Transport(config, env, Runnable::run);
+      Transport transport = new Transport(config, seams, Runnable::run);
       try {
         transport.start();
         var stream = transport.stream(LeaseGrpc.getLeaseKeepAliveMethod(), new OneUser());

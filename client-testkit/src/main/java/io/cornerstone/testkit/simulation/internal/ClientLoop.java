@@ -2,7 +2,7 @@ package io.cornerstone.testkit.simulation.internal;
 
 import io.cornerstone.client.internal.callback.SerialTasks;
 import io.cornerstone.client.internal.env.ChannelWrapper;
-import io.cornerstone.client.internal.env.Env;
+import io.cornerstone.client.internal.env.ClientSeams;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.env.Network;
 
@@ -17,8 +17,8 @@ public final class ClientLoop implements Loop {
   }
 
   /** Creates the environment of a client in this process. */
-  public static Env env(ProcessThreads threads, Network network) {
-    return new Env(
+  public static ClientSeams seams(ProcessThreads threads, Network network) {
+    return new ClientSeams(
         threads::nanos,
         threads::wallMillis,
         new ClientLoop(threads),

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The environment with the system's clock and threads. */
-public final class SystemEnv {
-  private static final Log LOG = Log.of(SystemEnv.class);
+public final class SystemSeams {
+  private static final Log LOG = Log.of(SystemSeams.class);
   private static final int BLOCKING_THREADS = 2;
 
   /** How many tasks the loop runs before it checks its timers again. */
@@ -37,11 +37,11 @@ public final class SystemEnv {
 
   private static volatile Supplier<ChannelWrapper> wrappers = () -> ChannelWrapper.NONE;
 
-  private SystemEnv() {}
+  private SystemSeams() {}
 
   /** Sets what creates the wrapper of each new client, on the caller's thread. For the test kit. */
   public static void setWrappers(Supplier<ChannelWrapper> wrappers) {
-    SystemEnv.wrappers = wrappers;
+    SystemSeams.wrappers = wrappers;
   }
 
   /**
@@ -62,19 +62,19 @@ public final class SystemEnv {
   }
 
   /** Creates an environment with a loop of its own. */
-  public static Env create() {
+  public static ClientSeams create() {
     return create(new OwnThreads(), List.of());
   }
 
   /** Creates the environment of a client of these endpoints. Its threads all end with its loop. */
-  public static Env create(OwnThreads threads, List<String> endpoints) {
+  public static ClientSeams create(OwnThreads threads, List<String> endpoints) {
 
     DelayThread.start();
     SecureRandom secure = new SecureRandom();
     ThreadPoolExecutor lookups = lookupPool(threads, BLOCKING_THREADS);
     ClientClock replaced = REPLACED_CLOCKS.isEmpty() ? null : clockOf(endpoints);
 
-    return new Env(
+    return new ClientSeams(
         replaced == null ? System::nanoTime : replaced,
         replaced == null ? System::currentTimeMillis : wallMillisOf(replaced),
         new SystemLoop(threads, () -> endIdleThreads(lookups)),

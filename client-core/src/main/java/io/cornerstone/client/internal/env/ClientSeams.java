@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param network replaces the sockets; null to use them
  * @param wrapper is applied to each channel
  */
-public record Env(
+public record ClientSeams(
     ClientClock clock,
     LongSupplier wallMillis,
     Loop loop,
@@ -27,7 +27,7 @@ public record Env(
     @Nullable Network network,
     ChannelWrapper wrapper) {
   /** Creates an environment with sockets. */
-  public Env(
+  public ClientSeams(
       ClientClock clock,
       LongSupplier wallMillis,
       Loop loop,
