@@ -3,6 +3,8 @@
  * alike. Not part of the API: it can change in any release.
  *
  * <ul>
+ *   <li>{@code Log}, {@code Printable}: the logger of all modules, and the escapes for the text of
+ *       users.
  *   <li>{@code TextFile}, {@code Typed}, {@code FileNames}: text in UTF-8, values with spaces and
  *       quotes around them, paths without a locale.
  *   <li>{@code TokenText}, {@code TokenFile}: tokens of another issuer; {@code TokenText} also
