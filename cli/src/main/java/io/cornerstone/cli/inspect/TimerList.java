@@ -113,16 +113,18 @@ public final class TimerList implements Letters {
   public Page<TimerStore.Entry> list(String prefix, boolean onlyFailed, String cursor, int limit) {
     String after = cursor.isEmpty() ? "" : Cursor.decode(cursor).key().utf8();
     int count = Math.min(Inspector.requireLimit(limit), TimerStore.PAGE_MAX);
-    List<TimerStore.Entry> page =
-        await(
-            onlyFailed
-                ? store.deadLetters(prefix, after, count)
-                : store.list(prefix, after, count));
+    List<TimerStore.Entry> page = entries(prefix, onlyFailed, after, count);
     Optional<String> next =
-        page.size() < count
+        page.size() < count || entries(prefix, onlyFailed, page.get(count - 1).key(), 1).isEmpty()
             ? Optional.empty()
             : Optional.of(Bytes.of(page.get(count - 1).key()).hex());
     return new Page<>(page, next, List.of());
+  }
+
+  private List<TimerStore.Entry> entries(
+      String prefix, boolean onlyFailed, String after, int count) {
+    return await(
+        onlyFailed ? store.deadLetters(prefix, after, count) : store.list(prefix, after, count));
   }
 
   /** False if there is no such timer. */

@@ -7,17 +7,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.client.txn.Op;
+import io.cornerstone.recipes.CoordinatedTimers;
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -255,5 +260,32 @@ class ConsoleApiIT {
     assertThat(client.kv().get("ones").join().first().orElseThrow().value().size())
         .isEqualTo(value.length);
     client.kv().delete("ones").join();
+  }
+
+  @Test
+  void aFullLastPageOfTimersHasNoNextPage() throws Exception {
+    Schedule later = Schedule.at(Instant.parse("2999-01-01T00:00:00Z"));
+    try (Coordinator coordinator = Coordinator.of(client)) {
+      CoordinatedTimers<String> timers = coordinator.timers("paged", Codec.UTF8);
+      for (int i = 10; i < 35; i++) {
+        timers.set("order-" + i, later, "");
+      }
+      assertThat(console.read("timers", "name", "paged").has("next")).isFalse();
+
+      timers.set("tenant-1", later, "");
+      assertThat(console.read("timers", "name", "paged", "key", "order").has("next")).isFalse();
+      String next = console.read("timers", "name", "paged").get("next").getAsString();
+      assertThat(each(console.read("timers", "name", "paged", "from", next), "items", "key"))
+          .containsExactly("tenant-1");
+    }
+  }
+
+  @Test
+  void admitsTheIdOfAChangeOnce() {
+    Object[] form = {"key", "repeated", "value", "", "modRevision", 0, "changeId", "1-2"};
+    assertThat(console.post("key/put", form).statusCode()).isEqualTo(200);
+    client.kv().delete("repeated").join();
+    assertThat(console.post("key/put", form).statusCode()).isEqualTo(503);
+    assertThat(client.kv().get("repeated").join().first()).isEmpty();
   }
 }
