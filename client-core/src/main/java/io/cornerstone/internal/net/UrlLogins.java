@@ -23,10 +23,10 @@ public final class UrlLogins {
       BEFORE_URL + "(?:(?:dns|dns\\+https|srv)://" + HOST + "(?::\\d+)?/|[\\w+]+://++|https?:?/++)";
 
   /** The name of a socket file, in which an {@code @} is a character like any other. */
-  private static final String SOCKET_FILE = "unixs?:/(?!/[^/:]*:.*@)";
+  private static final String SOCKET_FILE = BEFORE_URL + "unixs?:/(?!/[^/:]*:.*@)";
 
   private static final Pattern LOGIN =
-      Pattern.compile("(?is)^(?!" + BEFORE_URL + SOCKET_FILE + ")(" + BEFORE_LOGIN + ")?.*@");
+      Pattern.compile("(?is)^(?!" + SOCKET_FILE + ")(" + BEFORE_LOGIN + ")?.*@");
 
   /** The place in a list at which another URL with a scheme begins. */
   private static final Pattern NEXT_URL =
@@ -44,22 +44,12 @@ public final class UrlLogins {
   /** An at sign, but not that of a member's name in a list, as in {@code etcd@b=http://b:2380}. */
   private static final String AT_SIGN = "@(?![\\w.-]*=\\w+://)";
 
-  private static final String WITH_SCHEME =
-      "(?<![\\w+])(?!(?is:"
-          + SOCKET_FILE
-          + "))[\\w+]*+://(?:"
-          + PHRASE
-          + "|"
-          + WORD
-          + ")"
-          + AT_SIGN;
+  private static final Pattern URL_IN_MESSAGE =
+      Pattern.compile("(?<![\\w+])[\\w+]*+://(?:" + PHRASE + "|" + WORD + ")" + AT_SIGN);
 
   /** Without a scheme, only a host with a port tells an endpoint from a name such as a:b@c. */
-  private static final String WITHOUT_SCHEME =
-      "(?<![\\w.%-])[\\w.%-]+:(?!//)" + WORD + "@(?=[\\w.:\\[\\]-]+:\\d)";
-
-  /** Finds a URL in a message, up to the end of its login. */
-  private static final Pattern URL_IN_MESSAGE = Pattern.compile(WITH_SCHEME + "|" + WITHOUT_SCHEME);
+  private static final Pattern ADDRESS_IN_MESSAGE =
+      Pattern.compile("(?<![\\w.%-])[\\w.%-]+:(?!//)" + WORD + "@(?=[\\w.:\\[\\]-]+:\\d)");
 
   private UrlLogins() {}
 
@@ -68,11 +58,13 @@ public final class UrlLogins {
    * addresses and paths stay as they are.
    */
   public static String hide(String message) {
-    if (!message.contains("@")) {
-      return message;
-    }
-    return URL_IN_MESSAGE
-        .matcher(message)
+    return message.contains("@")
+        ? hide(ADDRESS_IN_MESSAGE, hide(URL_IN_MESSAGE, message))
+        : message;
+  }
+
+  private static String hide(Pattern urls, String message) {
+    return urls.matcher(message)
         .replaceAll(url -> Matcher.quoteReplacement(replace(url.group(), "...@")));
   }
 
