@@ -15,6 +15,7 @@ import io.cornerstone.server.env.LentDisk;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.env.SettingNames;
 import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.http.SharedPort;
@@ -362,6 +363,11 @@ final class InstanceParts {
     @Override
     public void changed(InstanceStatus found) {
       owner.changed(found);
+    }
+
+    @Override
+    public SettingNames settingNames() {
+      return UserForm.of(setup.config());
     }
   }
 

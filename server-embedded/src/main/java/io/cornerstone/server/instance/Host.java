@@ -3,6 +3,7 @@ package io.cornerstone.server.instance;
 import io.cornerstone.server.autopilot.InstanceStatus;
 import io.cornerstone.server.autopilot.Report;
 import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.env.SettingNames;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.peer.PeerIdentity;
 import io.cornerstone.server.peer.PeerNetwork;
@@ -74,4 +75,9 @@ public interface Host {
 
   /** Must not block. */
   void changed(InstanceStatus status);
+
+  /** Returns the names of the settings in messages. */
+  default SettingNames settingNames() {
+    return flag -> "--" + flag;
+  }
 }

@@ -5,6 +5,7 @@ import io.cornerstone.server.autopilot.LogEnd;
 import io.cornerstone.server.autopilot.MemberInfo;
 import io.cornerstone.server.autopilot.Profile;
 import io.cornerstone.server.autopilot.Report;
+import io.cornerstone.server.env.RefusedStartException;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.MemberEvents;
@@ -404,7 +405,11 @@ final class MemberKeeper {
   }
 
   private void report(String what, Exception cause) {
-    final String line = what + ": " + cause.getMessage();
+    final String reason =
+        cause instanceof RefusedStartException refusal
+            ? refusal.message(host.settingNames())
+            : cause.getMessage();
+    final String line = what + ": " + reason;
     if (!line.equals(lastFailure)) {
       lastFailure = line;
       log.error("{}: name={}", line, self.name());

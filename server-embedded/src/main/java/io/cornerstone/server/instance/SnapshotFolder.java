@@ -2,6 +2,7 @@ package io.cornerstone.server.instance;
 
 import io.cornerstone.server.backup.SnapshotFile;
 import io.cornerstone.server.env.Disk;
+import io.cornerstone.server.env.RefusedStartException;
 import io.cornerstone.server.env.ServerLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -184,13 +185,13 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
     if (own.isPresent() && own.get().disk().list(own.get().path()).contains(name)) {
       return own.get();
     }
-    throw new IOException(
-        "the new cluster starts from the snapshot file %s, which this instance lacks"
-                .formatted(name)
-            + own.map(folder -> " in " + folder.path()).orElse("")
-            + ": share the folder among all instances; or, to start without that data, turn"
-            + " restoring off with restore-snapshot=false or JoinConfig.withRestoresSnapshot(false),"
-            + " and start all instances with empty data directories");
+    final String place = own.map(folder -> " in " + folder.path()).orElse("");
+    throw new RefusedStartException(
+        names ->
+            ("the new cluster starts from the snapshot file %s, which this instance lacks%s: share"
+                    + " the folder among all instances; or, to start without that data, set %s to"
+                    + " false, and start all instances with empty data directories")
+                .formatted(name, place, names.of("restore-snapshot")));
   }
 
   SnapshotFile open(String name) throws IOException {

@@ -7,8 +7,11 @@ import io.cornerstone.server.autopilot.BootstrapConfig;
 import io.cornerstone.server.autopilot.InstanceState;
 import io.cornerstone.server.autopilot.Location;
 import io.cornerstone.server.autopilot.MemberInfo;
+import io.cornerstone.server.autopilot.Origin;
 import io.cornerstone.server.autopilot.Profile;
 import io.cornerstone.server.datadir.FileSizes;
+import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.env.SettingNames;
 import io.cornerstone.testkit.simulation.internal.env.SimClock;
 import io.cornerstone.testkit.simulation.internal.env.SimDisk;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
@@ -18,10 +21,12 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -53,7 +58,30 @@ class MemberKeeperTest {
     assertThat(files.hasMember()).isFalse();
   }
 
+  @Test
+  void aMissingSnapshotFileIsLoggedWithTheSettingInTheFormOfTheUser() throws IOException {
+    disk.createDirectories(files.dataDir());
+    final BootstrapConfig restored =
+        new BootstrapConfig(7, CLUSTER.founders(), new Origin(50, "lacking.db"));
+    final List<String> lines = new ArrayList<>();
+    final ServerLog.Sink before = ServerLog.copyTo((level, line, cause) -> lines.add(line));
+    try {
+      keeper().create(5, restored, Optional.empty(), () -> {}, isCreated -> {});
+      events.runUntil(10 * SimEvents.SECOND);
+    } finally {
+      ServerLog.copyTo(before);
+    }
+
+    assertThat(lines)
+        .filteredOn(line -> line.contains("lacking.db"))
+        .singleElement()
+        .asString()
+        .contains("share the folder", "my.restore-snapshot to false")
+        .doesNotContain("JoinConfig");
+  }
+
   private MemberKeeper keeper() {
+    final SettingNames names = flag -> "my." + flag;
     final SimScheduler threads =
         new SimScheduler(
             events,
@@ -66,7 +94,8 @@ class MemberKeeperTest {
             Proxy.newProxyInstance(
                 Host.class.getClassLoader(),
                 new Class<?>[] {Host.class},
-                (proxy, method, arguments) -> null),
+                (proxy, method, arguments) ->
+                    method.getName().equals("settingNames") ? names : null),
         files,
         new Profile(1, "a", "http://a:1", 3, true, "", Location.UNKNOWN, true),
         threads.serial("keeper"),

@@ -178,7 +178,7 @@ class SnapshotFolderTest {
     for (Optional<SnapshotFolder> own :
         List.of(Optional.of(unshared), Optional.<SnapshotFolder>empty())) {
       assertThatThrownBy(() -> files.createMember(1, cluster, own))
-          .hasMessageContainingAll(name, "share the folder", "restore-snapshot=false");
+          .hasMessageContainingAll(name, "share the folder", "--restore-snapshot to false");
     }
     files.createMember(1, cluster, Optional.of(folder("app")));
   }
