@@ -31,8 +31,8 @@ public final class SrvDiscovery {
    * @param serviceSuffix suffix of the service name, which follows a dash; empty for none
    * @param self name of this member
    * @param peerUrls advertised peer URLs of this member
-   * @throws IOException with a single line, if there are no records, one does not resolve, or this
-   *     member is not among them
+   * @throws IOException with a single line, if a lookup fails, there are no records, one does not
+   *     resolve, or this member is not among them
    */
   public Map<String, List<URI>> find(
       String domain, String serviceSuffix, String self, List<URI> peerUrls) throws IOException {
@@ -43,9 +43,14 @@ public final class SrvDiscovery {
       final List<SrvRecord> records;
       try {
         records = lookup.find(service);
-      } catch (IOException e) {
+      } catch (UnknownHostException e) {
         failure = e; // Most domains have records for only one of the schemes.
         continue;
+      } catch (IOException e) {
+        throw new IOException(
+            "cannot tell whether %s has SRV records: start again when the name server answers for it, or replace --discovery-srv by --initial-cluster (%s)"
+                .formatted(service, e.getMessage()),
+            e);
       }
       all.addAll(urls(scheme, service, records));
     }

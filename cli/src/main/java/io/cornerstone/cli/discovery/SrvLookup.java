@@ -2,6 +2,7 @@ package io.cornerstone.cli.discovery;
 
 import io.cornerstone.internal.net.SrvRecord;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.util.List;
 
 /** Looks up SRV records in DNS. */
@@ -10,7 +11,8 @@ public interface SrvLookup {
   /**
    * Returns the SRV records of a name such as {@code _etcd-server._tcp.example.com}.
    *
-   * @throws IOException if the name does not exist or no name server answers
+   * @throws UnknownHostException if the name does not exist or has no such records
+   * @throws IOException if no name server answers, or the answer is an error
    */
   List<SrvRecord> find(String name) throws IOException;
 }

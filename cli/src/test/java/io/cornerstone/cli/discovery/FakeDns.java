@@ -21,11 +21,13 @@ public final class FakeDns implements AutoCloseable {
   private static final int SRV = 33;
   private static final int INTERNET = 1;
   private static final int NO_SUCH_NAME = 0x8583;
+  private static final int SERVER_FAILURE = 0x8582;
   private static final int ANSWER = 0x8580;
 
   private final DatagramSocket socket;
   private final Map<String, List<SrvRecord>> records;
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
+  private volatile String failing = "";
 
   public FakeDns(Map<String, List<SrvRecord>> records) throws SocketException {
     this.records = records;
@@ -35,6 +37,11 @@ public final class FakeDns implements AutoCloseable {
 
   public String url() {
     return "dns://127.0.0.1:" + socket.getLocalPort();
+  }
+
+  /** Answers the queries for this name with SERVFAIL. */
+  void fail(String name) {
+    failing = name;
   }
 
   private void serve() {
@@ -60,14 +67,16 @@ public final class FakeDns implements AutoCloseable {
       query.get(label);
       name.append(name.isEmpty() ? "" : ".").append(new String(label, StandardCharsets.US_ASCII));
     }
+    boolean fails = failing.contentEquals(name);
     List<SrvRecord> found =
-        query.getShort() == SRV
+        query.getShort() == SRV && !fails
             ? records.getOrDefault(name.toString().toLowerCase(Locale.ROOT), List.of())
             : List.of();
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
+    int withoutRecords = fails ? SERVER_FAILURE : NO_SUCH_NAME;
     for (int field :
-        new int[] {id, found.isEmpty() ? NO_SUCH_NAME : ANSWER, 1, found.size(), 0, 0}) {
+        new int[] {id, found.isEmpty() ? withoutRecords : ANSWER, 1, found.size(), 0, 0}) {
       out.writeShort(field);
     }
     out.write(query.array(), 12, query.position() - 12);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.internal.net.SrvRecord;
 import java.io.IOException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ class SrvDiscoveryTest {
           name -> {
             List<SrvRecord> found = records.get(name);
             if (found == null) {
-              throw new IOException("no such name: " + name);
+              throw new UnknownHostException("no such name: " + name);
             }
             return found;
           });
