@@ -10,8 +10,8 @@ import { stemmer } from 'stemmer';
 /** @typedef {{location: string, level: number, title: string, text: string}} Section An item of Zensical's index. Title and text are HTML. */
 /** @typedef {{id: number, score: number, words: number, terms: string[]}} Hit A page or section, with the number of the query's words that it has. */
 
-/** The pages for maintainers, the design records, the changelog and the older upgrades. */
-const BACKGROUND = /(^|\/)(docs\/(internals|adr)\/.*|tools\/index|ARCHITECTURE|CONTRIBUTING|CHANGELOG|upgrading-older)\.html$/;
+/** The pages for maintainers, the design records and the changelog. */
+const BACKGROUND = /(^|\/)(docs\/(internals|adr)\/.*|tools\/index|ARCHITECTURE|CONTRIBUTING|CHANGELOG)\.html$/;
 /** A page names its subject in its title and in its first paragraph, the lead. */
 const PAGE_WEIGHTS = { title: 4, lead: 3, headings: 1.5, text: 1 };
 const SECTION_WEIGHTS = { title: 1, lead: 1, text: 0.5 };

@@ -10,7 +10,7 @@ const QUERIES = readFileSync(new URL('queries.tsv', import.meta.url), 'utf8')
   .filter((line) => line && !line.startsWith('#'))
   .map((line) => line.split('\t'))
   .map(([query = '', pages = '']) => ({ query, pages: pages.split(' ') }));
-const BACKGROUND = /^(docs\/(internals|adr)\/|tools\/|ARCHITECTURE|CONTRIBUTING|CHANGELOG|docs\/operations\/upgrading-older)/;
+const BACKGROUND = /^(docs\/(internals|adr)\/|tools\/|ARCHITECTURE|CONTRIBUTING|CHANGELOG)/;
 const browser = new Browser();
 
 before(async () => {
@@ -91,7 +91,7 @@ test("at least 36 of a newcomer's 40 searches have their page among the first th
   assert.ok(QUERIES.length - misses.length >= 36, misses.join('\n'));
 });
 
-test('pages for maintainers, design records, the changelog and the older upgrades come after all pages for users', async () => {
+test('pages for maintainers, design records and the changelog come after all pages for users', async () => {
   for (const query of ['releasing', 'paxos forming', 'changelog', 'upgrading from 0.7.0', 'contributing tests', 'architecture', 'tools']) {
     const pages = await search(query);
     const first = pages.findIndex((page) => BACKGROUND.test(page));
