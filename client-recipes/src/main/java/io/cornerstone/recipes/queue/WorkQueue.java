@@ -163,7 +163,7 @@ public final class WorkQueue<T> implements AutoCloseable {
    */
   @SuppressWarnings("NullAway") // Null is the only value of Void.
   public CompletableFuture<Void> put(T payload, Duration timeout) {
-    return put(payload, ItemOptions.DEFAULT, true, requireWait(timeout), id -> null);
+    return put(payload, ItemOptions.DEFAULT, true, Arguments.requireWait(timeout), id -> null);
   }
 
   /**
@@ -187,11 +187,7 @@ public final class WorkQueue<T> implements AutoCloseable {
    * @throws IllegalStateException if the queue object is closed
    */
   public CompletableFuture<String> submit(T payload, ItemOptions options, Duration timeout) {
-    return put(payload, options, true, requireWait(timeout), Optional::orElseThrow);
-  }
-
-  private static Duration requireWait(Duration timeout) {
-    return Arguments.requireNotNegative(timeout, "timeout");
+    return put(payload, options, true, Arguments.requireWait(timeout), Optional::orElseThrow);
   }
 
   /**
