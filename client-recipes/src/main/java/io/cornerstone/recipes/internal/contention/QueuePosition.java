@@ -10,7 +10,6 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.WaiterFuture;
-import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.contention.KeptWatches.Scope;
 import io.cornerstone.recipes.internal.contention.KeptWatches.Subscription;
