@@ -49,6 +49,7 @@ final class TakenItem<T> extends AbstractHold
   private final Slot seat = new Slot();
   private final DeliveryEnd end;
   private volatile boolean wasEndedWhileHeld;
+  private volatile boolean wasBuriedWhileHeld;
   private volatile @Nullable Duration postponement;
 
   /**
@@ -281,6 +282,9 @@ final class TakenItem<T> extends AbstractHold
   }
 
   private CompletableFuture<ReleaseOutcome> giveBack(GiveBack way) {
+    if (way.isFinal() && isHeld()) {
+      wasBuriedWhileHeld = true;
+    }
     beforeEnd();
     return end.giveBack(way, work::stopOthers);
   }
@@ -295,6 +299,11 @@ final class TakenItem<T> extends AbstractHold
   /** Whether a call has acknowledged the item or given it back before any loss was known. */
   boolean wasEndedWhileHeld() {
     return wasEndedWhileHeld;
+  }
+
+  /** Whether such a call has made the item a dead letter. */
+  boolean wasBuriedWhileHeld() {
+    return wasBuriedWhileHeld;
   }
 
   @Override

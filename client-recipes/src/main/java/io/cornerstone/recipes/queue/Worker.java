@@ -250,8 +250,19 @@ public final class Worker<T> implements AutoCloseable {
       boolean isOwnEnd = hasHandlerEndedDelivery && failure instanceof HoldLostException;
       if (!isOwnEnd) {
         LogContext.ofThisThread().run(() -> log(failure));
+      } else if (item.wasBuriedWhileHeld()) {
+        LogContext.ofThisThread().run(this::logOwnDeadLetter);
       }
       return item.fail(failure);
+    }
+
+    private void logOwnDeadLetter() {
+      LOG.warn(
+          "an item was given back by its handler and becomes a dead letter: queue={}, item={},"
+              + " deliveries={}",
+          queue.name(),
+          item.itemId(),
+          item.deliveries());
     }
 
     private void log(Throwable failure) {

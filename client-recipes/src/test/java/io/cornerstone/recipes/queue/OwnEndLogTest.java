@@ -56,6 +56,26 @@ class OwnEndLogTest {
     assertThat(linesOfWorker(elsewhere)).isEmpty();
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void aDeadLetterIsLogged(End end) {
+    List<String> lines =
+        linesOfWorker(
+            QueueOptions.DEFAULT.withDeliveriesMax(1), (scene, item) -> end.call.accept(item));
+
+    assertThat(lines)
+        .hasSize(end == End.ACK || end == End.POSTPONE ? 0 : 1)
+        .allMatch(line -> line.contains("becomes a dead letter"));
+  }
+
+  @Test
+  void soIsOneByAPermanentFailure() {
+    assertThat(linesOfWorker((scene, item) -> item.fail(new PermanentFailureException("planned"))))
+        .singleElement()
+        .asString()
+        .contains("becomes a dead letter");
+  }
+
   @Test
   void anItemThatWasLostBeforeIsStillLogged() {
     Step late =
@@ -74,10 +94,14 @@ class OwnEndLogTest {
   }
 
   private static List<String> linesOfWorker(Step firstDelivery) {
+    return linesOfWorker(QueueOptions.DEFAULT, firstDelivery);
+  }
+
+  private static List<String> linesOfWorker(QueueOptions options, Step firstDelivery) {
     try (CapturedLog log = new CapturedLog(Worker.class.getName())) {
       Scene.run(
           scene -> {
-            CoordinatedQueue<String> queue = scene.anna.coordinator.queue("q", Codec.UTF8);
+            CoordinatedQueue<String> queue = scene.anna.coordinator.queue("q", Codec.UTF8, options);
             queue.put("item");
             queue.startWorker(
                 1,
