@@ -16,8 +16,10 @@ import io.cornerstone.recipes.TimerRun;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.prefetch.Prefetch;
 import io.cornerstone.recipes.queue.PermanentFailureException;
+import io.cornerstone.recipes.queue.PostponeException;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.schedule.Instance;
+import io.cornerstone.recipes.work.Postponements;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.SimulatedFault;
 import io.cornerstone.testkit.simulation.Simulation;
@@ -36,7 +38,10 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 
-/** Timers are set, paused, resumed, run at once and cancelled while instances and members fail. */
+/**
+ * Timers are set, postponed, paused, resumed, run at once and cancelled while instances and members
+ * fail.
+ */
 class TimerPauseFaultsSimulationTest {
   private static final int SEEDS = Boolean.getBoolean("cornerstone.long") ? 40 : 2;
   private static final int STEPS = 150;
@@ -119,12 +124,14 @@ class TimerPauseFaultsSimulationTest {
     final List<Instance> workers = new ArrayList<>();
     final Map<String, Timer> byPayload = new HashMap<>();
     final Map<String, Timer> byKey = new TreeMap<>();
+    final Postponements postponed;
     int instances;
     boolean isCalm;
 
     Fleet(World world) {
       this.world = world;
       this.cluster = world.cluster(3);
+      this.postponed = new Postponements(world, NAME);
       this.operator = start();
       this.timers = operator.coordinator().timers(NAME, Codec.UTF8);
     }
@@ -153,6 +160,10 @@ class TimerPauseFaultsSimulationTest {
       Timer timer = byPayload.computeIfAbsent(run.payload(), unknown -> new Timer("", unknown));
       timer.began(run, worker.now());
       worker.sleep(Duration.ofMillis(1 + dice(900)));
+      if (!isCalm && dice(3) == 0) {
+        postponed.note(run);
+        throw new PostponeException(Duration.ofMillis(1 + dice(4_000)));
+      }
       if (!isCalm && dice(5) == 0) {
         throw new IOException("planned");
       }
@@ -286,6 +297,7 @@ class TimerPauseFaultsSimulationTest {
       world.advance(Duration.ofSeconds(5));
       assertThat(timers.counts()).isEqualTo(new TimerCounts(0, 0, 0, 0, 0));
       assertThat(Stage.stored(world, operator.coordinator().client())).isEmpty();
+      assertThat(postponed.check(operator.coordinator().client())).isNotEmpty();
     }
   }
 }

@@ -2,18 +2,13 @@ package io.cornerstone.recipes.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.client.Client;
-import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.client.kv.GetOptions;
-import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.TimerRun;
-import io.cornerstone.recipes.internal.layout.DeliveryCount;
-import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
+import io.cornerstone.recipes.internal.work.WorkId.Kind;
 import io.cornerstone.recipes.prefetch.Prefetch;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.PostponeException;
@@ -43,8 +38,6 @@ class PostponeFaultsSimulationTest {
   private static final int SEEDS = Boolean.getBoolean("cornerstone.long") ? 30 : 2;
   private static final int ITEMS = 12;
   private static final String NAME = "hooks";
-  private static final QueueKeys QUEUE = new QueueKeys(NAME);
-  private static final QueueKeys TIMERS = new TimerKeys(NAME).queue();
   private static final Duration TTL = Duration.ofSeconds(5);
   private static final QueueOptions ENDLESS =
       QueueOptions.DEFAULT
@@ -64,13 +57,6 @@ class PostponeFaultsSimulationTest {
         });
   }
 
-  /**
-   * One delivery.
-   *
-   * @param token the revision of its claim
-   */
-  private record Run(QueueKeys keys, String id, int attempt, long token) {}
-
   private static final class Fleet {
     final World world;
     final SimulatedCluster cluster;
@@ -78,13 +64,14 @@ class PostponeFaultsSimulationTest {
     final List<Instance> running = new ArrayList<>();
     final Set<String> added = new HashSet<>();
     final Set<String> handled = new HashSet<>();
-    final List<Run> postponed = new ArrayList<>();
+    final Postponements postponed;
     int started;
     boolean isCalm;
 
     Fleet(World world, Prefetch prefetch) {
       this.world = world;
       this.prefetch = prefetch;
+      this.postponed = new Postponements(world, NAME);
       this.cluster = world.cluster(3);
     }
 
@@ -130,7 +117,7 @@ class PostponeFaultsSimulationTest {
 
     void handle(Instance instance, Delivery<String> item) throws Exception {
       try {
-        handle(instance, new Run(QUEUE, item.itemId(), item.deliveries(), item.fencingToken()));
+        handle(instance, item.itemId(), () -> postponed.note(item));
       } catch (PostponeException e) {
         if (dice(2) == 0) {
           throw e;
@@ -141,19 +128,19 @@ class PostponeFaultsSimulationTest {
 
     void handle(Instance instance, TimerRun<String> timer) throws Exception {
       String id = TimerKeys.itemId(timer.key(), timer.scheduledAt().toEpochMilli());
-      handle(instance, new Run(TIMERS, id, timer.attempt(), timer.hold().fencingToken()));
+      handle(instance, id, () -> postponed.note(timer));
     }
 
-    void handle(Instance instance, Run run) throws Exception {
+    void handle(Instance instance, String id, Runnable onPostpone) throws Exception {
       instance.sleep(Duration.ofMillis(1 + dice(300)));
       int dice = isCalm ? 0 : dice(20);
       if (dice > 3) {
-        postponed.add(run);
+        onPostpone.run();
         throw new PostponeException(Duration.ofMillis(1 + dice(5_000)));
       } else if (dice > 0) {
         throw new IOException("planned");
       }
-      handled.add(run.id());
+      handled.add(id);
     }
 
     void suffer() {
@@ -188,53 +175,7 @@ class PostponeFaultsSimulationTest {
       assertThat(handled).isEqualTo(added);
       assertThat(last.queue(NAME, Codec.UTF8).counts()).isEqualTo(new QueueCounts(0, 0, 0, 0));
       assertThat(last.timers(NAME, Codec.UTF8).list("", "", 100)).isEmpty();
-
-      Set<QueueKeys> checked = new HashSet<>();
-      for (Run run : postponed) {
-        List<KeyValue> written = endOf(last.client(), run);
-        for (KeyValue entry : written) {
-          if (run.keys().allLater().contains(entry.key()) && !wasCutOff(run, written)) {
-            assertThat(DeliveryCount.of(entry.value()).deliveries())
-                .as("%s", run)
-                .isEqualTo(run.attempt() - 1);
-            assertThat(written).noneMatch(kv -> kv.value().utf8().contains("Postpone"));
-            checked.add(run.keys());
-          }
-        }
-      }
-      assertThat(checked).containsOnly(QUEUE, TIMERS);
-    }
-
-    /** A handler whose hold became uncertain has failed by that, whatever it has thrown. */
-    static boolean wasCutOff(Run run, List<KeyValue> written) {
-      return written.stream()
-          .map(kv -> kv.value().utf8())
-          .anyMatch(
-              text ->
-                  text.contains("HoldLostException")
-                      && text.contains("delivery=" + run.attempt() + "\n"));
-    }
-
-    /** Returns the keys of an item that the first change after its claim has written. */
-    List<KeyValue> endOf(Client client, Run run) {
-      KeyRange entry = KeyRange.single(run.keys().ready(run.id()));
-      long revision = run.token() + 1;
-      while (read(client, entry, revision).stream()
-          .anyMatch(kv -> kv.modRevision() == run.token())) {
-        revision++;
-      }
-      long end = revision;
-      return read(client, KeyRange.prefix(NAME), end).stream()
-          .filter(kv -> kv.modRevision() == end)
-          .filter(
-              kv ->
-                  kv.key().utf8().endsWith(run.id())
-                      || kv.key().equals(run.keys().content(run.id())))
-          .toList();
-    }
-
-    List<KeyValue> read(Client client, KeyRange range, long revision) {
-      return world.await(client.kv().get(range, GetOptions.DEFAULT.withRevision(revision))).kvs();
+      assertThat(postponed.check(last.client())).containsOnly(Kind.QUEUE, Kind.TIMER);
     }
   }
 }
