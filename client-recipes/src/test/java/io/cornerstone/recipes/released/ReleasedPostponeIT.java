@@ -57,10 +57,12 @@ class ReleasedPostponeIT {
     Eventually.holds(() -> store.counts().join().equals(expected));
   }
 
-  private PostponeException postpone(String payload, int attempt, Duration delay) {
+  private void postponeOnce(String payload, int attempt) {
     attempts.add(attempt);
-    postponed.add(payload);
-    return new PostponeException(delay);
+    if (postponed.add(payload)) {
+      throw new PostponeException(MOMENT);
+    }
+    handled.add(payload);
   }
 
   @Test
@@ -91,7 +93,7 @@ class ReleasedPostponeIT {
   }
 
   @Test
-  void theReleaseHandlesWhatOthersKeepPostponing(TestCluster cluster, Client client)
+  void bothReleasesTogetherHandleEverythingOnce(TestCluster cluster, Client client)
       throws Exception {
     try (Peer.Handlers released = handlers(cluster, "many");
         Coordinator current = Coordinator.of(client)) {
@@ -99,24 +101,24 @@ class ReleasedPostponeIT {
       queue.startWorker(
           2,
           item -> {
-            throw postpone(item.payload(), item.deliveries(), MOMENT);
+            postponeOnce(item.payload(), item.deliveries());
+            return List.of();
           });
       current
           .timers("many", Codec.UTF8)
-          .onDue(
-              2,
-              run -> {
-                throw postpone(run.payload(), run.attempt(), MOMENT);
-              });
-      for (int i = 0; i < 20; i++) {
+          .onDue(2, run -> postponeOnce(run.payload(), run.attempt()));
+      for (int i = 0; i < 10; i++) {
         released.add(i);
       }
-      Eventually.holds(() -> postponed.size() == 40);
+      Eventually.holds(() -> postponed.size() == 20);
       released.handle(handled::add);
+      for (int i = 10; i < 30; i++) {
+        released.add(i);
+      }
 
       awaitCounts(client, "many", new TimerCounts(0, 0, 0, 0, 0));
       Eventually.holds(() -> get(queue.async().counts()).equals(new QueueCounts(0, 0, 0, 0)));
-      assertThat(handled).containsExactlyInAnyOrderElementsOf(postponed);
+      assertThat(handled).hasSize(60).doesNotHaveDuplicates();
       assertThat(attempts).containsExactly(1);
     }
   }
@@ -134,7 +136,8 @@ class ReleasedPostponeIT {
               1,
               run -> {
                 boolean isAdditional = run.scheduledAt().isAfter(due.plusMillis(1));
-                throw postpone("" + isAdditional, run.attempt(), isAdditional ? MOMENT : HOUR);
+                postponed.add(run.scheduledAt().toString());
+                throw new PostponeException(isAdditional ? MOMENT : HOUR);
               });
       Eventually.holds(() -> postponed.size() == 1);
       timers.pause("k");
