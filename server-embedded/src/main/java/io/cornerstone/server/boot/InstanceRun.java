@@ -170,19 +170,17 @@ public final class InstanceRun {
 
   /**
    * Returns how many more {@code voters}, {@code hosts} and {@code zones} may fail: -1 without a
-   * leader. Lacks what the leader does not tell, and the zones if none are set.
+   * leader. Lacks the zones if none are set.
    */
   public Map<String, Integer> tolerance() {
     final Tolerance known =
         stopped.isDone() || supervisor.hasFailed() ? Tolerance.NO_LEADER : status.tolerance();
     final Map<String, Integer> byKind = new LinkedHashMap<>();
-    if (known != null) {
-      byKind.put("voters", known.voters());
-      byKind.put("hosts", known.hosts());
-      known.zones().ifPresent(zones -> byKind.put("zones", zones));
-      if (known.equals(Tolerance.NO_LEADER) && setup.join().zone().isPresent()) {
-        byKind.put("zones", known.voters());
-      }
+    byKind.put("voters", known.voters());
+    byKind.put("hosts", known.hosts());
+    known.zones().ifPresent(zones -> byKind.put("zones", zones));
+    if (known.equals(Tolerance.NO_LEADER) && setup.join().zone().isPresent()) {
+      byKind.put("zones", known.voters());
     }
     return byKind;
   }
