@@ -40,7 +40,7 @@ import java.util.concurrent.CompletableFuture;
  * <p>The last {@link #set} or {@link #cancel} of a key wins, also during its run and from within
  * its handler. All calls that change a timer retry for one call timeout of the client, and then
  * throw {@link io.cornerstone.client.EtcdException}. After that or an interrupt, the call may still
- * take effect, and can be repeated.
+ * take effect, and can be repeated; only {@link #runNow} may then add a second run, or throw.
  *
  * <p>A key has 1 to 256 bytes in UTF-8, and a payload at most 16 KiB. Beyond these limits, calls
  * throw {@link IllegalArgumentException}.
