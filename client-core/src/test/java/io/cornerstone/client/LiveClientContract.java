@@ -141,6 +141,17 @@ public abstract class LiveClientContract {
   }
 
   @Test
+  void putsBytesUnderAKeyOfText() {
+    put("größe", "1");
+    Bytes notText = Bytes.of(new byte[] {0, (byte) 0xff});
+    PutResult result =
+        await(client.kv().put(key("größe").utf8(), notText, PutOptions.DEFAULT.withPrevKv()));
+    assertThat(result.prevKv().orElseThrow().value()).isEqualTo(Bytes.of("1"));
+    assertThat(await(client.kv().get(key("größe"))).first().orElseThrow().value())
+        .isEqualTo(notText);
+  }
+
+  @Test
   void keepsTheValueOrLeaseOfAPut() {
     LeaseId lease = await(client.leases().grant(Duration.ofSeconds(60))).id();
     put("a", "1");

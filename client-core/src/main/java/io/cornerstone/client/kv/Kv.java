@@ -105,6 +105,11 @@ public interface Kv {
   CompletableFuture<PutResult> put(Bytes key, Bytes value, PutOptions options);
 
   /** Writes one key; see {@link #put(Bytes, Bytes, PutOptions)}. */
+  default CompletableFuture<PutResult> put(String key, Bytes value, PutOptions options) {
+    return put(Bytes.of(requireNonNull(key, "key")), value, options);
+  }
+
+  /** Writes one key; see {@link #put(Bytes, Bytes, PutOptions)}. */
   default CompletableFuture<PutResult> put(String key, String value, PutOptions options) {
     return put(
         Bytes.of(requireNonNull(key, "key")), Bytes.of(requireNonNull(value, "value")), options);
