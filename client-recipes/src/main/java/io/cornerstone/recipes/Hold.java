@@ -91,6 +91,10 @@ public interface Hold extends Guard, AutoCloseable {
    * Calls a listener once, on the client's callback executor, when the hold is lost, or immediately
    * if it is already lost. Never called after a release.
    *
+   * <p>A release also drops a call that still waits for its thread. {@link CoordinatedAccess#run}
+   * releases as soon as the stopped work has ended, so its work can end without this call. Use the
+   * listener to stop work, and handle the loss where you catch {@link HoldLostException}.
+   *
    * @return removes the listener
    */
   Registration onLost(Consumer<? super LossCause> listener);

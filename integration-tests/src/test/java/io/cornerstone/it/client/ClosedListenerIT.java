@@ -167,6 +167,18 @@ final class ClosedListenerIT {
 
   @ParameterizedTest
   @EnumSource
+  void aReleaseDropsALossThatWaitsForAThread(Closing closing) throws Exception {
+    Subject subject = subject(Executors.newSingleThreadExecutor());
+    Hold hold = new Mutex(subject.session(), subject.name()).acquire().join();
+    resources.push(hold.onLost(cause -> call()));
+    resources.push(hold.onLost(cause -> call()));
+    Future<?> unused = subject.client().kv().delete(hold.key());
+    closeAndRelease(hold::release, closing);
+    assertLaterCalls(closing == Closing.NEVER);
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void anObservedLeaderThatWaitsForAThreadIsDropped(Closing closing) throws Exception {
     Subject subject = subject(Executors.newSingleThreadExecutor());
     ElectionService elections = subject.client().electionService();
