@@ -10,7 +10,7 @@ import java.util.List;
 public interface GroupListener {
   /**
    * The current members, in the order in which they joined. Called once at the beginning, and then
-   * after each change; changes that arrive together, or while the listener is busy, cause one call.
+   * after each change; changes that arrive together cause one call.
    */
   void onMembers(List<GroupMember> members);
 

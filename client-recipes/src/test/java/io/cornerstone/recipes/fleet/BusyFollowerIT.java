@@ -50,7 +50,7 @@ class BusyFollowerIT {
   }
 
   static Stream<Arguments> bursts() {
-    return Stream.of(FollowerKind.values())
+    return Stream.of(FollowerKind.SERVICE, FollowerKind.COORDINATED_SERVICE)
         .flatMap(kind -> Stream.of(Arguments.of(kind, 15), Arguments.of(kind, 150)));
   }
 
@@ -83,7 +83,7 @@ class BusyFollowerIT {
   }
 
   @Test
-  void aMemberThatJoinsAndLeavesDuringACallIsReported() {
+  void aMemberThatJoinsAndLeavesDuringALongCallIsReported() {
     List<String> calls = new CopyOnWriteArrayList<>();
     CompletableFuture<Void> called = new CompletableFuture<>();
     coordinator
@@ -111,11 +111,16 @@ class BusyFollowerIT {
     join("short", 1);
     client.kv().delete(FollowerKind.key("short", lease, 1)).join();
     cluster.await("the departure", () -> witnessed.get() == 0);
+    Bytes restless = Bytes.of(FollowerKind.key("short", lease, 0));
+    for (int i = 0; i < 1_200; i++) {
+      client.kv().put(restless, Bytes.of("load " + i), PutOptions.DEFAULT.withLease(lease)).join();
+    }
+    join("short", 2);
 
     release.complete(null);
 
-    cluster.await("both calls", () -> calls.size() == 2);
-    assertThat(calls).containsExactly("joined host:1", "left host:1");
+    cluster.await("the last call", () -> calls.contains("joined host:2"));
+    assertThat(calls).startsWith("joined host:1", "left host:1");
   }
 
   private void join(String name, int number) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.cache.Cache;
 import io.cornerstone.client.cache.Freshness;
@@ -14,9 +13,7 @@ import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.watch.Watcher;
-import io.cornerstone.recipes.CoordinatedEntry;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.internal.watch.RangeFollower;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.junit.WithCluster;
@@ -87,28 +84,7 @@ class StuckListenerIT {
   }
 
   @Test
-  void aRangeIsReadAgainIfTheFirstCallIsStuck(Client client) {
-    CompletableFuture<Void> found =
-        RangeFollower.await(
-            client,
-            KeyRange.prefix("r/"),
-            keys -> {
-              stick();
-              return keys.containsKey(Bytes.of("r/last"));
-            });
-    await(entered);
-    for (int i = 0; i < 101; i++) {
-      putHundredKeys(client, "r/");
-    }
-    Eventually.holds(() -> !log.lines("its keys are read again").isEmpty());
-    await(client.kv().put("r/last", ""));
-
-    released.complete(null);
-    await(found);
-  }
-
-  @Test
-  void aGroupWarnsAndMergesTheOldestChanges(Client client) throws Exception {
+  void aGroupIsReadAgainIfTheFirstCallIsStuck(Client client) throws Exception {
     try (Coordinator coordinator = Coordinator.of(client)) {
       AtomicInteger size = new AtomicInteger();
       coordinator
@@ -119,11 +95,11 @@ class StuckListenerIT {
                 size.set(members.size());
               });
       await(entered);
-      CoordinatedEntry<Bytes> member = coordinator.group("g").join(Bytes.EMPTY);
-      for (int i = 0; i < 10_000 && log.lines("gets the oldest merged").isEmpty(); i++) {
-        member.update(Bytes.of("load " + i));
+      for (int i = 0; i < 101; i++) {
+        putHundredKeys(client, "g/");
       }
-      assertThat(log.lines("gets the oldest merged")).hasSize(1);
+      Eventually.holds(() -> !log.lines("its keys are read again").isEmpty());
+      coordinator.group("g").join(Bytes.EMPTY);
 
       released.complete(null);
       Eventually.holds(() -> size.get() == 1);

@@ -83,7 +83,7 @@ public final class ChangeListeners<T> implements Registration {
       if (consumer instanceof Immediate) {
         this.reports = value -> ListenerCalls.runLogged(log, name, () -> call(value));
       } else if (backlog == Backlog.NEWEST) {
-        this.reports = new Bursts<>(callbacks, log, name, 1, newest -> call(newest.get(0)));
+        this.reports = new Bursts<>(callbacks, log, name, this::call);
       } else {
         Executor calls = new ListenerCalls(callbacks, WAITING_MAX, log, name);
         this.reports = value -> calls.execute(() -> call(value));
