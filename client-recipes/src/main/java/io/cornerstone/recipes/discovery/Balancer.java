@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntSupplier;
 import java.util.function.ToDoubleFunction;
 import java.util.random.RandomGenerator;
 
@@ -105,9 +104,8 @@ public interface Balancer<T> {
     return instances -> {
       int chosen = 0;
       long best = Long.MIN_VALUE;
-      IntSupplier identities = Instances.identities(instances);
       for (int i = 0; i < instances.size(); i++) {
-        long rank = mix(((long) seed << 32) ^ identities.getAsInt());
+        long rank = mix(((long) seed << 32) ^ Instances.identity(instances, i));
         if (rank > best) {
           best = rank;
           chosen = i;

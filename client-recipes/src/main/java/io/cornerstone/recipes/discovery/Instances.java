@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.Spliterator;
-import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +16,10 @@ final class Instances<T> extends AbstractList<T> implements RandomAccess {
   private final PersistentSortedMap<Key, T> byKey;
   private final List<T> descriptions;
   private final RandomGenerator random; // Of the client, so that a simulation repeats its choices.
+
+  /** Made at the first use, since each call of a sticky balancer reads all of them. */
+  @SuppressWarnings("VolatileArrayField") // The elements never change.
+  private volatile int @Nullable [] keyHashes;
 
   private record Key(Bytes bytes, int hash) implements Comparable<Key> {
     @Override
@@ -43,17 +46,24 @@ final class Instances<T> extends AbstractList<T> implements RandomAccess {
         random);
   }
 
-  /**
-   * Supplies a hash for each instance in turn: of its key if the list is from a view, otherwise of
-   * its description.
-   */
-  static IntSupplier identities(List<?> instances) {
-    if (instances instanceof Instances<?> keyed) {
-      Iterator<Key> keys = keyed.byKey.keys();
-      return () -> keys.next().hash();
+  /** A hash of the key of an instance if the list is from a view; otherwise of its description. */
+  static int identity(List<?> instances, int index) {
+    return instances instanceof Instances<?> keyed
+        ? keyed.keyHashes()[index]
+        : instances.get(index).hashCode();
+  }
+
+  private int[] keyHashes() {
+    int[] hashes = keyHashes;
+    if (hashes == null) {
+      hashes = new int[size()];
+      Iterator<Key> keys = byKey.keys();
+      for (int i = 0; i < hashes.length; i++) {
+        hashes[i] = keys.next().hash();
+      }
+      keyHashes = hashes;
     }
-    Iterator<?> descriptions = instances.iterator();
-    return () -> descriptions.next().hashCode();
+    return hashes;
   }
 
   /** The number of the first turn: random if the list is from a view, otherwise zero. */
