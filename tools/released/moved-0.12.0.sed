@@ -1,8 +1,9 @@
 # The new names of the classes that the tests of 0.12.0 import.
-/io\.cornerstone\.protocol\.\(EtcdError\|StatusCode\|RefusedException\)\b/!s/io\.cornerstone\.protocol\.\([A-Z]\)/io.cornerstone.protocol.wire.\1/g
+/io\.cornerstone\.protocol\.\(ContractTable\|EtcdError\|StatusCode\|RefusedException\)\b/!s/io\.cornerstone\.protocol\.\([A-Z]\)/io.cornerstone.protocol.wire.\1/g
 s/io\.cornerstone\.protocol\.\(RefusedException\)\b/io.cornerstone.server.refusal.\1/g
 s/io\.cornerstone\.testkit\.cluster\.\(ProcessCluster\|ServerProcess\)\b/io.cornerstone.testkit.cluster.process.\1/g
 s/io\.cornerstone\.internal\.input\.\(Dns\|Endpoints\|HostAddresses\|HostChannels\|HostLookups\|HostResolver\|PlainEndpoints\|ProxiedHosts\|SrvRecord\|UrlLogins\)\b/io.cornerstone.internal.net.\1/g
 s/io\.cornerstone\.internal\.input\.\(EtcdctlVariables\|FileNames\|GoDuration\|MarkdownFence\|PasswordFile\|PasswordHint\|TextFile\|TokenFile\|TokenText\|Typed\)\b/io.cornerstone.internal.text.\1/g
 s/io\.cornerstone\.internal\.input\.\(CipherSuites\|CurrentTrust\|Der\|HostNames\|PemBlocks\|PemFile\|Reloaded\|SecretCertificates\|Source\|TlsManagers\|TrustedCertificate\)\b/io.cornerstone.internal.tls.\1/g
 s/\bSystemEnv\b/SystemSeams/g
+s/\bClientLoop\.env(/ClientLoop.seams(/g
