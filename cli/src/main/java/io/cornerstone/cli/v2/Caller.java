@@ -21,7 +21,7 @@ record Caller(String token, Identity identity) {
   private static final ByteString FROM = ByteString.copyFromUtf8(Layout.ROOT);
   private static final ByteString UNTIL = ByteString.copyFromUtf8(Layout.end(Layout.ROOT));
 
-  /** Throws a {@link RefusedException} unless the caller may read the tree now. */
+  /** Throws a {@code RefusedException} unless the caller may read the tree now. */
   void checkRead(AccessState access) {
     rights(access).checkRead(FROM, UNTIL);
   }

@@ -10,7 +10,7 @@
  * breakpoint. For child processes, proxies in front of the ports carry the connections. {@code
  * SocketOwners} looks up in Linux's {@code /proc} which member has opened a connection.
  *
- * <p>Clients get their faults through {@code ChannelWrapper}, which {@code SystemEnv} applies to
+ * <p>Clients get their faults through {@code ChannelWrapper}, which {@code SystemSeams} applies to
  * each channel once the kit has started a cluster. {@code cluster.Holds} finds the holder of a name
  * among the documented keys of the recipes, so the kit needs none of their classes.
  *
