@@ -63,7 +63,9 @@ public final class TimerStatus<T> {
 
   /** Why the dead letter has failed; without one, the last failure of a run that is retried. */
   public Optional<ItemFailure> lastFailure() {
-    return state.failure();
+    return state
+        .failure()
+        .map(last -> new ItemFailure(last.error(), last.time(), last.worker(), last.delivery()));
   }
 
   @Override

@@ -11,12 +11,13 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.cornerstone.client.fake.AndroidGuava;
 import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.config.internal.ConfigAccess;
-import io.cornerstone.recipes.internal.contention.KeptKey;
-import io.cornerstone.recipes.internal.layout.FailureFormat;
-import io.cornerstone.recipes.queue.ItemFailure;
+import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
+import io.cornerstone.recipes.coordinator.internal.cron.QuartzSpelling;
 import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.session.EphemeralKey;
 import io.cornerstone.recipes.session.internal.SessionAccess;
@@ -37,30 +38,57 @@ class ArchitectureTest {
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .importPackages("io.cornerstone.recipes");
 
-  /**
-   * The floors of ARCHITECTURE.md, from the ground up. The root package is not among them: it has
-   * the coordinator, but also types such as {@code Hold}, which all floors use.
-   */
-  private static final List<String> FLOORS =
+  /** The root package itself, whose types use the others unless {@link #HOMES} lists them. */
+  private static final String FACADE = "facade";
+
+  /** The exceptions, enums and plain values of the root package. */
+  private static final String VALUES = "values";
+
+  /** The layers of ARCHITECTURE.md, from the bottom up, as patterns of packages. */
+  private static final List<String> LAYERS =
       List.of(
-          "internal\\.(plumbing|watch|layout|context|meters|commit)",
+          VALUES + "|internal\\.(plumbing|watch|layout|context|meters|commit)",
           "session.*|internal\\.shared",
           "internal\\.(contention|barrier|thread|work)",
           "lock|election|queue.*|discovery|group|config.*|pubsub|sync|grpc|observe\\..*",
-          "coordinator\\.internal.*");
+          FACADE + "|coordinator\\.internal.*");
 
-  /** Public classes cannot move: the first is a recipe, and the second only a stored value. */
-  private static final Map<String, Integer> FLOORS_OF_STRAYS =
-      Map.of(EphemeralKey.class.getName(), 3, ItemFailure.class.getName(), 0);
+  /** Public types cannot move. These count as part of another package, with their nested types. */
+  private static final Map<String, List<Class<?>>> HOMES =
+      Map.of(
+          VALUES,
+          List.of(
+              AfterCommitException.class,
+              ContenderStatus.class,
+              HoldLostException.class,
+              HoldTimeoutException.class,
+              JobRecord.class,
+              JobStatus.class,
+              LossCause.class,
+              ReleaseOutcome.class,
+              ReleaseRequest.class,
+              TimerCounts.class),
+          "internal.contention",
+          List.of(Hold.class),
+          "internal.work",
+          List.of(WorkInterceptor.class),
+          "discovery",
+          List.of(EphemeralKey.class),
+          "coordinator.internal",
+          List.of(CoordinatedHold.class, CoordinatorOptions.class),
+          "coordinator.internal.partitions",
+          List.of(CoordinatedQueue.Handler.class, PartitionHold.Conversion.class),
+          "coordinator.internal.schedule",
+          List.of(JobOptions.class, JobRun.class, Schedule.class));
 
   @Test
-  void noClassUsesAHigherFloor() {
+  void noClassUsesAHigherLayer() {
     assertThat(
             CLASSES.stream()
-                .filter(ArchitectureTest::hasFloor)
+                .filter(ArchitectureTest::isOurs)
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                .filter(use -> hasFloor(use.getTargetClass()))
-                .filter(use -> floorOf(use.getTargetClass()) > floorOf(use.getOriginClass()))
+                .filter(use -> isOurs(use.getTargetClass()))
+                .filter(use -> layerOf(use.getTargetClass()) > layerOf(use.getOriginClass()))
                 .map(Dependency::getDescription))
         .isEmpty();
   }
@@ -68,30 +96,56 @@ class ArchitectureTest {
   @Test
   void packagesHaveNoCycles() {
     slices()
-        .matching("io.cornerstone.recipes.(**)")
+        .assignedFrom(new ByHome())
         .should()
         .beFreeOfCycles()
-        .ignoreDependency(EphemeralKey.class, KeptKey.class)
-        .ignoreDependency(FailureFormat.class, ItemFailure.class)
         // An accessor names the public types of the package that implements it.
         .ignoreDependency(ConfigAccess.class, LiveConfig.class)
         .ignoreDependency(equivalentTo(QueueAccess.class), resideInAPackage(ROOT + "queue"))
         .ignoreDependency(equivalentTo(SessionAccess.class), resideInAPackage(ROOT + "session"))
+        .ignoreDependency(AsyncAccess.class, CoordinatedAccess.class)
+        .ignoreDependency(AsyncAccess.class, Coordinator.class)
+        // It logs under the name of the public class.
+        .ignoreDependency(QuartzSpelling.class, Schedule.class)
         .check(CLASSES);
   }
 
-  private static boolean hasFloor(JavaClass type) {
-    return type.getPackageName().startsWith(ROOT);
+  private static final class ByHome implements SliceAssignment {
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      return isOurs(type) ? SliceIdentifier.of(homeOf(type)) : SliceIdentifier.ignore();
+    }
+
+    @Override
+    public String getDescription() {
+      return "the packages of the recipes";
+    }
   }
 
-  private static int floorOf(JavaClass type) {
-    String name = type.getPackageName().substring(ROOT.length());
-    int floor =
-        IntStream.range(0, FLOORS.size())
-            .filter(index -> name.matches(FLOORS.get(index)))
-            .findFirst()
-            .orElseThrow(() -> new AssertionError("the package " + name + " has no floor"));
-    return FLOORS_OF_STRAYS.getOrDefault(type.getName(), floor);
+  private static boolean isOurs(JavaClass type) {
+    return type.getBaseComponentType().getName().startsWith(ROOT);
+  }
+
+  /** The package that a type counts as part of, without {@link #ROOT}. */
+  private static String homeOf(JavaClass type) {
+    String name = type.getBaseComponentType().getName();
+    int end = name.lastIndexOf('.');
+    return HOMES.entrySet().stream()
+        .filter(
+            home ->
+                home.getValue().stream()
+                    .anyMatch(own -> (name + "$").startsWith(own.getName() + "$")))
+        .map(Map.Entry::getKey)
+        .findAny()
+        .orElse(end < ROOT.length() ? FACADE : name.substring(ROOT.length(), end));
+  }
+
+  private static int layerOf(JavaClass type) {
+    String home = homeOf(type);
+    return IntStream.range(0, LAYERS.size())
+        .filter(index -> home.matches(LAYERS.get(index)))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("the package " + home + " has no layer"));
   }
 
   /** Applications need not have these libraries. */

@@ -1,7 +1,7 @@
 package io.cornerstone.cli.inspect;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.queue.ItemFailure;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -13,11 +13,11 @@ import java.util.Optional;
  * @param failure the last one that a worker has recorded
  */
 public record DeadItem(
-    Recipe.Item item, Bytes payload, int payloadBytes, Optional<ItemFailure> failure) {
+    Recipe.Item item, Bytes payload, int payloadBytes, Optional<StoredFailure> failure) {
   public static final int PAYLOAD_BYTES_MAX = 4_096;
 
   /** Cuts a payload in UTF-8 between two characters, so that its start is still text. */
-  static DeadItem of(Recipe.Item item, Bytes payload, Optional<ItemFailure> failure) {
+  static DeadItem of(Recipe.Item item, Bytes payload, Optional<StoredFailure> failure) {
     int size = Math.min(payload.size(), PAYLOAD_BYTES_MAX);
     if (size < payload.size() && Bytes.of(payload.utf8()).equals(payload)) {
       while ((payload.unsignedAt(size) & 0xc0) == 0x80) {

@@ -14,9 +14,9 @@ import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.QueueKeys.ItemPart;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.queue.DeadLetter;
 import io.cornerstone.recipes.queue.DeadLetters;
-import io.cornerstone.recipes.queue.ItemFailure;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
@@ -87,7 +87,7 @@ public final class DeadItems implements Letters {
         .commit()
         .thenApply(
             found -> {
-              Optional<ItemFailure> failure =
+              Optional<StoredFailure> failure =
                   found.get(1).first().flatMap(kv -> FailureFormat.decode(kv.value()));
               return found.get(0).first().map(body -> DeadItem.of(item, body.value(), failure));
             });

@@ -9,7 +9,7 @@ import io.cornerstone.recipes.internal.layout.OnceRecord;
 import io.cornerstone.recipes.internal.layout.PartitionFailures;
 import io.cornerstone.recipes.internal.layout.Rate;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
-import io.cornerstone.recipes.queue.ItemFailure;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -150,7 +150,7 @@ public sealed interface Recipe {
   }
 
   /** An item of a queue that waits for its next delivery after a failure. */
-  record Retry(Instant dueAt, ItemFailure failure) {}
+  record Retry(Instant dueAt, StoredFailure failure) {}
 
   /**
    * A scheduled job. It has a participant for each instance, and a holder while it runs.

@@ -9,8 +9,8 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.recipes.internal.layout.Identity;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
-import io.cornerstone.recipes.queue.ItemFailure;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -195,7 +195,7 @@ public final class RecipeJson {
     return json;
   }
 
-  static JsonObject failure(ItemFailure failure) {
+  static JsonObject failure(StoredFailure failure) {
     JsonObject json = new JsonObject();
     json.addProperty("error", failure.error());
     json.addProperty("time", failure.time().toString());

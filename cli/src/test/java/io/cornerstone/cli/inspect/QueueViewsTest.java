@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.watch.WatchEvent;
-import io.cornerstone.recipes.queue.ItemFailure;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -88,7 +88,7 @@ class QueueViewsTest {
             DeadItem.of(
                     twice,
                     Bytes.EMPTY,
-                    Optional.of(new ItemFailure("full\ndisk", Instant.EPOCH, "a", delivery)))
+                    Optional.of(new StoredFailure("full\ndisk", Instant.EPOCH, "a", delivery)))
                 .cause();
     assertThat(cause.apply(2)).isEqualTo("full");
     assertThat(cause.apply(1)).startsWith("unknown").endsWith("before: full");

@@ -12,6 +12,7 @@ import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.queue.internal.scan.Cursor;
 import io.cornerstone.recipes.queue.internal.scan.DelayedFront;
 import io.cornerstone.recipes.queue.internal.scan.EmptyRead;
@@ -230,8 +231,8 @@ final class Backlog {
   private ItemStateChange burial(KeyValue entry, long nowMillis) {
     String id = ItemIds.idOf(entry.key());
     DeliveryCount count = DeliveryCount.of(entry.value());
-    ItemFailure death =
-        new ItemFailure(
+    StoredFailure death =
+        new StoredFailure(
             DeliveryCount.DEATH,
             Instant.ofEpochMilli(nowMillis),
             DeliveryCount.UNKNOWN_WORKER,

@@ -4,6 +4,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.internal.layout.ItemIds;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import java.util.Optional;
 
 /**
@@ -18,11 +19,13 @@ public final class DeadLetter<T> {
   private final Codec<T> codec;
   private final Optional<ItemFailure> lastFailure;
 
-  DeadLetter(KeyValue entry, Bytes encoded, Codec<T> codec, Optional<ItemFailure> lastFailure) {
+  DeadLetter(KeyValue entry, Bytes encoded, Codec<T> codec, Optional<StoredFailure> lastFailure) {
     this.entry = entry;
     this.encoded = encoded;
     this.codec = codec;
-    this.lastFailure = lastFailure;
+    this.lastFailure =
+        lastFailure.map(
+            last -> new ItemFailure(last.error(), last.time(), last.worker(), last.delivery()));
   }
 
   /** The key that makes the item a dead letter. */

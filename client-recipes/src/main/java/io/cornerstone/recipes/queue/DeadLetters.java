@@ -17,6 +17,7 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.ItemIds;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import java.util.ArrayList;
@@ -141,7 +142,7 @@ public final class DeadLetters<T> {
     for (int i = 0; i < entries.size(); i++) {
       Optional<KeyValue> body = bodies.get(i).first();
       if (body.isPresent()) {
-        Optional<ItemFailure> failure =
+        Optional<StoredFailure> failure =
             errors.get(i).first().flatMap(kv -> FailureFormat.decode(kv.value()));
         letters.add(new DeadLetter<>(entries.get(i), body.get().value(), spec.codec(), failure));
       }

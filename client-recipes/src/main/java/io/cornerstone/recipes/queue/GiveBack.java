@@ -6,6 +6,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param isPostponed whether the delivery is neither counted nor a failure
  */
 record GiveBack(
-    boolean isFinal, long dueMillis, @Nullable ItemFailure failure, boolean isPostponed) {
-  GiveBack(boolean isFinal, long dueMillis, @Nullable ItemFailure failure) {
+    boolean isFinal, long dueMillis, @Nullable StoredFailure failure, boolean isPostponed) {
+  GiveBack(boolean isFinal, long dueMillis, @Nullable StoredFailure failure) {
     this(isFinal, dueMillis, failure, false);
   }
 

@@ -5,6 +5,7 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.contention.RefusedDeletion;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.shared.Describer;
 import io.cornerstone.recipes.session.Session;
@@ -61,8 +62,8 @@ record GiveBacks(QueueSpec<?> spec, Session session, int deliveries) {
     return isFinal(cause) ? Failures.describe(cause) : Failures.summarize(cause);
   }
 
-  private ItemFailure failure(String error) {
+  private StoredFailure failure(String error) {
     String worker = Describer.of(session).instanceName();
-    return new ItemFailure(error, spec.clock().instant(), worker, deliveries);
+    return new StoredFailure(error, spec.clock().instant(), worker, deliveries);
   }
 }

@@ -15,6 +15,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.recovery.CapturedLog;
@@ -273,14 +274,15 @@ class FailedItemsTest {
     try (InputStream in = getClass().getResourceAsStream("failed-items-0.3.0.properties")) {
       keys.load(in);
     }
-    ItemFailure stored =
-        new ItemFailure(DOWN_TEXT, Instant.parse("2025-12-26T19:10:00Z"), "shop-1", 10);
+    StoredFailure stored =
+        new StoredFailure(DOWN_TEXT, Instant.parse("2025-12-26T19:10:00Z"), "shop-1", 10);
     assertThat(keys).containsValue(FailureFormat.encode(stored).utf8());
     QueueRig.run(
         rig -> {
           keys.forEach((key, value) -> rig.await(rig.client.kv().put("" + key, "" + value)));
 
-          assertThat(letter(rig).lastFailure()).contains(stored);
+          assertThat(letter(rig).lastFailure())
+              .contains(new ItemFailure(DOWN_TEXT, stored.time(), "shop-1", 10));
           assertThat(rig.await(rig.queue.deadLetters().replayFirst(10))).isOne();
           assertThat(rig.drain()).containsExactly("order 7", "order 8");
           assertThat(rig.itemKeys()).isEmpty();
@@ -289,7 +291,7 @@ class FailedItemsTest {
 
   @Test
   void theEndOfTheBackOffIsAnOptionalLineOfTheLastError() {
-    ItemFailure failure = new ItemFailure("x", Instant.ofEpochMilli(5), "shop-1", 2);
+    StoredFailure failure = new StoredFailure("x", Instant.ofEpochMilli(5), "shop-1", 2);
     Bytes stored = Bytes.of("time=5\nworker=shop-1\ndelivery=2\ndue=900\nerror=x");
 
     assertThat(FailureFormat.encode(failure, 900)).isEqualTo(stored);
@@ -301,7 +303,7 @@ class FailedItemsTest {
   @Test
   void unknownFieldsAreSkippedAndForeignValuesAreNoErrors() {
     assertThat(FailureFormat.decode(Bytes.of("time=5\nzone=a\ndelivery=2\nerror=x\n error=y")))
-        .contains(new ItemFailure("x\nerror=y", Instant.ofEpochMilli(5), "", 2));
+        .contains(new StoredFailure("x\nerror=y", Instant.ofEpochMilli(5), "", 2));
     for (String foreign : List.of("", "note", "time=now\ndelivery=1\nerror=x", "time=5\nerror=x")) {
       assertThat(FailureFormat.decode(Bytes.of(foreign))).isEmpty();
     }

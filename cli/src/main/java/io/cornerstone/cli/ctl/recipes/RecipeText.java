@@ -13,8 +13,8 @@ import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.internal.layout.Identity;
 import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
-import io.cornerstone.recipes.queue.ItemFailure;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -219,7 +219,7 @@ public final class RecipeText {
   }
 
   private String retry(Recipe.Retry retry) {
-    ItemFailure failure = retry.failure();
+    StoredFailure failure = retry.failure();
     return Printable.of(
             "Next retry: %s; delivery %d failed %s in %s: %s"
                 .formatted(
@@ -326,8 +326,8 @@ public final class RecipeText {
           times.ago(letter.item().putAt()),
           Integer.toString(letter.payloadBytes()),
           value(letter.payload()),
-          times.ago(letter.failure().map(ItemFailure::time)),
-          letter.failure().map(ItemFailure::worker).orElse(""),
+          times.ago(letter.failure().map(StoredFailure::time)),
+          letter.failure().map(StoredFailure::worker).orElse(""),
           letter.cause());
     }
     return rows.text(hasBorders);

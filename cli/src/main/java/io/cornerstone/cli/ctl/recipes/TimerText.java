@@ -6,7 +6,7 @@ import io.cornerstone.cli.inspect.Recipe;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerState;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
-import io.cornerstone.recipes.queue.ItemFailure;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +72,7 @@ public final class TimerText {
     return rows.text(hasBorders);
   }
 
-  private static String error(Optional<ItemFailure> failure) {
+  private static String error(Optional<StoredFailure> failure) {
     return failure.flatMap(last -> last.error().lines().findFirst()).orElse("");
   }
 }

@@ -1,7 +1,6 @@
 package io.cornerstone.recipes.internal.layout;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.queue.ItemFailure;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -9,7 +8,7 @@ import java.util.Optional;
 public final class FailureFormat {
   private FailureFormat() {}
 
-  public static Bytes encode(ItemFailure failure) {
+  public static Bytes encode(StoredFailure failure) {
     return encode(failure, 0);
   }
 
@@ -18,7 +17,7 @@ public final class FailureFormat {
    *
    * @param dueMillis 0 if it has no back-off
    */
-  public static Bytes encode(ItemFailure failure, long dueMillis) {
+  public static Bytes encode(StoredFailure failure, long dueMillis) {
     return new Fields()
         .with("time", failure.time().toEpochMilli())
         .with("worker", failure.worker())
@@ -29,11 +28,11 @@ public final class FailureFormat {
   }
 
   /** Empty for foreign data. */
-  public static Optional<ItemFailure> decode(Bytes value) {
+  public static Optional<StoredFailure> decode(Bytes value) {
     return Fields.decode(
         value,
         fields ->
-            new ItemFailure(
+            new StoredFailure(
                 fields.text("error"),
                 fields.epochMillis("time"),
                 fields.text("worker"),

@@ -6,8 +6,8 @@ import io.cornerstone.recipes.coordinator.internal.schedule.DueTimes;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.Fields;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
-import io.cornerstone.recipes.queue.ItemFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -44,7 +44,7 @@ public record TimerState(
     Optional<Instant> due,
     Optional<Instant> deadLetter,
     Optional<Instant> replay,
-    Optional<ItemFailure> failure,
+    Optional<StoredFailure> failure,
     Optional<Item> item,
     Optional<Instant> rewoundFrom,
     boolean isPaused) {
@@ -287,7 +287,7 @@ public record TimerState(
             isPaused);
   }
 
-  TimerState failed(ItemFailure last) {
+  TimerState failed(StoredFailure last) {
     return deadLetter.isPresent()
         ? this
         : new TimerState(
@@ -309,7 +309,7 @@ public record TimerState(
    * @param covered the run counts for all due times up to this one
    * @param lastFailure empty after a success
    */
-  TimerState ran(TimerState claimed, Instant covered, Optional<ItemFailure> lastFailure) {
+  TimerState ran(TimerState claimed, Instant covered, Optional<StoredFailure> lastFailure) {
     boolean wasReplay = claimed.replay.isPresent();
     Optional<Instant> dead = lastFailure.isPresent() ? claimed.runAt() : deadLetter;
     return new TimerState(

@@ -13,6 +13,7 @@ import io.cornerstone.recipes.coordinator.internal.schedule.DueTimes;
 import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.coordinator.internal.timers.ClaimedTimer.Next;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
+import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.work.Attempts;
@@ -26,7 +27,6 @@ import io.cornerstone.recipes.internal.work.WorkId;
 import io.cornerstone.recipes.internal.work.WorkerSeries;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.Delivery;
-import io.cornerstone.recipes.queue.ItemFailure;
 import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
@@ -260,7 +260,7 @@ public final class TimerWorker {
 
     private CompletableFuture<?> retry(TimerState claimed, Throwable cause) {
       clocks.note(now());
-      ItemFailure failure = failure(Failures.summarize(cause));
+      StoredFailure failure = failure(Failures.summarize(cause));
       BackoffPolicy backoff =
           new BackoffPolicy(
               options.backoffFirst(),
@@ -287,16 +287,16 @@ public final class TimerWorker {
      * recurring timer will probably kill its process too, so it starts as a suspect.
      */
     private CompletableFuture<?> bury(TimerState claimed) {
-      ItemFailure death =
-          new ItemFailure(DeliveryCount.DEATH, now(), DeliveryCount.UNKNOWN_WORKER, attempt - 1);
+      StoredFailure death =
+          new StoredFailure(DeliveryCount.DEATH, now(), DeliveryCount.UNKNOWN_WORKER, attempt - 1);
       // A single death is mostly not the fault of the timer, so an earlier error of the run says
       // more.
       boolean keepsError = item().countBefore().unreported() < 2 && claimed.deadLetter().isEmpty();
-      ItemFailure failure = claimed.failure().filter(any -> keepsError).orElse(death);
+      StoredFailure failure = claimed.failure().filter(any -> keepsError).orElse(death);
       return finish(claimed, Optional.of(failure), DeliveryCount.ofNewSuspect());
     }
 
-    private CompletableFuture<?> finish(TimerState claimed, Optional<ItemFailure> failure) {
+    private CompletableFuture<?> finish(TimerState claimed, Optional<StoredFailure> failure) {
       return finish(claimed, failure, DeliveryCount.reported(0));
     }
 
@@ -307,7 +307,7 @@ public final class TimerWorker {
      * One more run then follows at once, for the hours that were missed.
      */
     private CompletableFuture<?> finish(
-        TimerState claimed, Optional<ItemFailure> failure, DeliveryCount ofNextRun) {
+        TimerState claimed, Optional<StoredFailure> failure, DeliveryCount ofNextRun) {
       Instant reached = attempt == 1 ? claimedAt : claimed.runAt().orElseThrow();
       Instant now = now(); // The clock may have been corrected during the run.
       Instant covered = DueTimes.isFarAhead(reached, now) ? now : reached;
@@ -316,7 +316,7 @@ public final class TimerWorker {
           () -> failure.ifPresent(last -> logDeadLetter(claimed, last)));
     }
 
-    private void logDeadLetter(TimerState claimed, ItemFailure last) {
+    private void logDeadLetter(TimerState claimed, StoredFailure last) {
       LOG.warn(
           "a run of a timer has become a dead letter: timers={}, key={}, scheduledAt={}: {}",
           keys.name(),
@@ -325,8 +325,8 @@ public final class TimerWorker {
           last.error().lines().findFirst().orElse(""));
     }
 
-    private ItemFailure failure(String error) {
-      return new ItemFailure(error, now(), context.instanceName(), attempt);
+    private StoredFailure failure(String error) {
+      return new StoredFailure(error, now(), context.instanceName(), attempt);
     }
 
     /**
