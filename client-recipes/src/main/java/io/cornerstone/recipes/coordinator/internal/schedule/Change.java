@@ -146,9 +146,8 @@ record Change(JobState state, List<HistoryLine> lines) {
             Optional.of(last)));
   }
 
-  /** Whether the state has an attempt without an outcome. */
   boolean isRunning() {
-    return state.attempt().filter(open -> open.retryAt().isEmpty()).isPresent();
+    return state.isRunning();
   }
 
   Attempt attempt() {

@@ -90,6 +90,11 @@ public record JobState(
         Optional.empty());
   }
 
+  /** Whether the state has an attempt without an outcome. */
+  boolean isRunning() {
+    return attempt.filter(open -> open.retryAt().isEmpty()).isPresent();
+  }
+
   JobState with(Position moved) {
     return new JobState(moved, replaced, attempt, lines, created, lastSuccess, lastOutcome);
   }

@@ -49,7 +49,7 @@ record LiveKeys(
     return isStopRequested()
         || (hold.isPresent()
             && state
-                .filter(known -> !Change.from(known).isRunning())
+                .filter(known -> !known.isRunning())
                 .flatMap(JobState::lastOutcome)
                 .equals(Optional.of(Outcome.TIMED_OUT)));
   }
