@@ -7,3 +7,8 @@ s/io\.cornerstone\.internal\.input\.\(EtcdctlVariables\|FileNames\|GoDuration\|M
 s/io\.cornerstone\.internal\.input\.\(CipherSuites\|CurrentTrust\|Der\|HostNames\|PemBlocks\|PemFile\|Reloaded\|SecretCertificates\|Source\|TlsManagers\|TrustedCertificate\)\b/io.cornerstone.internal.tls.\1/g
 s/\bSystemEnv\b/SystemSeams/g
 s/\bClientLoop\.env(/ClientLoop.seams(/g
+s/io\.cornerstone\.recipes\.coordinator\.internal\.schedule\.\(Declaration\|HistoryLine\|Instances\|JobCopy\|JobState\|JobView\|LiveKeys\)\b/io.cornerstone.recipes.internal.layout.jobs.\1/g
+s/io\.cornerstone\.recipes\.coordinator\.internal\.schedule\.\(DueTimes\|ScheduleText\)\b/io.cornerstone.recipes.internal.layout.schedule.\1/g
+s/io\.cornerstone\.recipes\.coordinator\.internal\.timers\.\(TimerState\)\b/io.cornerstone.recipes.internal.layout.timers.\1/g
+s/io\.cornerstone\.recipes\.coordinator\.internal\.cron\./io.cornerstone.recipes.internal.layout.cron./g
+s/^package io\.cornerstone\.recipes\.coordinator\.internal\.schedule;/& import io.cornerstone.recipes.internal.layout.jobs.*; import io.cornerstone.recipes.internal.layout.schedule.*;/

@@ -1,6 +1,7 @@
 package io.cornerstone.cli;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -8,6 +9,16 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.cornerstone.recipes.coordinator.internal.quota.QuotaWarning;
+import io.cornerstone.recipes.coordinator.internal.schedule.JobStore;
+import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
+import io.cornerstone.recipes.internal.contention.ReleaseRequests;
+import io.cornerstone.recipes.internal.meters.DueItems;
+import io.cornerstone.recipes.internal.meters.FrontItems;
+import io.cornerstone.recipes.internal.meters.ItemCount;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Failures;
+import io.cornerstone.recipes.internal.shared.ThisProcess;
 import java.time.Instant;
 import java.util.Random;
 import java.util.concurrent.ForkJoinPool;
@@ -45,6 +56,25 @@ class ArchitectureTest {
                 .and(not(resideInAPackage("io.cornerstone.server")))
                 .and(not(resideInAPackage("io.cornerstone.server.refusal"))))
         .because("the server's public API is its root package")
+        .check(CLASSES);
+  }
+
+  @Test
+  void ofTheRecipesInternalsOnlyFormatsAndNamedClassesAreUsed() {
+    noClasses()
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage("io.cornerstone.recipes..internal..")
+                .and(not(resideInAPackage("io.cornerstone.recipes.internal.layout..")))
+                // An operator's commands use the same transactions as the recipes.
+                .and(not(belongToAnyOf(JobStore.class, TimerStore.class, ReleaseRequests.class)))
+                // The tools count and warn as the recipes do.
+                .and(
+                    not(
+                        belongToAnyOf(
+                            DueItems.class, FrontItems.class, ItemCount.class, QuotaWarning.class)))
+                .and(not(belongToAnyOf(Arguments.class, Failures.class, ThisProcess.class))))
+        .because("the tools work on stored data, and run no recipe through its internals")
         .check(CLASSES);
   }
 

@@ -3,10 +3,10 @@ package io.cornerstone.recipes;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.internal.text.Durations;
-import io.cornerstone.recipes.coordinator.internal.cron.Cron;
-import io.cornerstone.recipes.coordinator.internal.cron.QuartzSpelling;
-import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleAccess;
-import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
+import io.cornerstone.recipes.internal.layout.cron.Cron;
+import io.cornerstone.recipes.internal.layout.cron.QuartzSpelling;
+import io.cornerstone.recipes.internal.layout.schedule.ScheduleAccess;
+import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.cornerstone.recipes;
 
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
-import io.cornerstone.recipes.coordinator.internal.timers.TimerState;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
+import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
+import io.cornerstone.recipes.internal.layout.timers.TimerState;
 import io.cornerstone.recipes.queue.ItemFailure;
 import java.time.Instant;
 import java.util.Optional;

@@ -17,7 +17,7 @@ import io.cornerstone.client.fake.AndroidGuava;
 import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.config.internal.ConfigAccess;
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
-import io.cornerstone.recipes.coordinator.internal.cron.QuartzSpelling;
+import io.cornerstone.recipes.internal.layout.cron.QuartzSpelling;
 import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.session.EphemeralKey;
 import io.cornerstone.recipes.session.internal.SessionAccess;
@@ -47,7 +47,7 @@ class ArchitectureTest {
   /** The layers of ARCHITECTURE.md, from the bottom up, as patterns of packages. */
   private static final List<String> LAYERS =
       List.of(
-          VALUES + "|internal\\.(plumbing|watch|layout|context|meters|commit)",
+          VALUES + "|internal\\.(plumbing|watch|layout.*|context|meters|commit)",
           "session.*|internal\\.shared",
           "internal\\.(contention|barrier|thread|work)",
           "lock|election|queue.*|discovery|group|config.*|pubsub|sync|grpc|observe\\..*",
@@ -79,7 +79,9 @@ class ArchitectureTest {
           "coordinator.internal.partitions",
           List.of(CoordinatedQueue.Handler.class, PartitionHold.Conversion.class),
           "coordinator.internal.schedule",
-          List.of(JobOptions.class, JobRun.class, Schedule.class));
+          List.of(JobOptions.class, JobRun.class),
+          "internal.layout.schedule",
+          List.of(Schedule.class));
 
   @Test
   void noClassUsesAHigherLayer() {

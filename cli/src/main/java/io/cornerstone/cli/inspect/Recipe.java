@@ -1,15 +1,15 @@
 package io.cornerstone.cli.inspect;
 
 import io.cornerstone.recipes.JobRecord;
-import io.cornerstone.recipes.coordinator.internal.schedule.HistoryLine;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobView;
-import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.internal.layout.HolderRule;
 import io.cornerstone.recipes.internal.layout.OnceRecord;
 import io.cornerstone.recipes.internal.layout.PartitionFailures;
 import io.cornerstone.recipes.internal.layout.Rate;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.StoredFailure;
+import io.cornerstone.recipes.internal.layout.jobs.HistoryLine;
+import io.cornerstone.recipes.internal.layout.jobs.JobView;
+import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;

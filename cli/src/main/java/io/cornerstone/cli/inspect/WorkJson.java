@@ -5,12 +5,12 @@ import static io.cornerstone.cli.inspect.RecipeJson.addTime;
 import static io.cornerstone.cli.inspect.RecipeJson.array;
 
 import com.google.gson.JsonObject;
-import io.cornerstone.recipes.coordinator.internal.schedule.HistoryLine;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobState;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobView;
-import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.internal.layout.OnceRecord;
 import io.cornerstone.recipes.internal.layout.PartitionFailures;
+import io.cornerstone.recipes.internal.layout.jobs.HistoryLine;
+import io.cornerstone.recipes.internal.layout.jobs.JobState;
+import io.cornerstone.recipes.internal.layout.jobs.JobView;
+import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
 
 /** The part of {@link RecipeJson} for jobs, partitions, rate limiters and work that runs once. */
 final class WorkJson {

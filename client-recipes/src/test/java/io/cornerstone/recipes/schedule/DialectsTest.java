@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
+import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -54,7 +54,7 @@ class JobMutationTest extends PlantedBugs {
                 "job.withdraw(now)"),
             new Mutation(
                 "a job trusts a clock that is far ahead",
-                SOURCES + "DueTimes.java",
+                "src/main/java/io/cornerstone/recipes/internal/layout/schedule/DueTimes.java",
                 "stored.isAfter(now.plus(SKEW_MAX))",
                 "false")));
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
+import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

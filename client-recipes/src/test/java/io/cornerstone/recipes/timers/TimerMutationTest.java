@@ -8,6 +8,8 @@ import java.util.List;
 class TimerMutationTest extends PlantedBugs {
   private static final String SOURCES =
       "src/main/java/io/cornerstone/recipes/coordinator/internal/timers/";
+  private static final String LAYOUT =
+      "src/main/java/io/cornerstone/recipes/internal/layout/timers/";
 
   @Override
   protected List<Mutation> mutations() {
@@ -75,6 +77,7 @@ class TimerMutationTest extends PlantedBugs {
   }
 
   private static Mutation bug(String name, String type, String original, String replacement) {
-    return new Mutation(name, SOURCES + type + ".java", original, replacement);
+    String directory = type.equals("TimerState") ? LAYOUT : SOURCES;
+    return new Mutation(name, directory + type + ".java", original, replacement);
   }
 }

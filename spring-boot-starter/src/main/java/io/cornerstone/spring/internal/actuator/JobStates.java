@@ -2,8 +2,8 @@ package io.cornerstone.spring.internal.actuator;
 
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobView;
 import io.cornerstone.recipes.internal.layout.JobKeys;
+import io.cornerstone.recipes.internal.layout.jobs.JobView;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.time.Duration;
 import java.util.LinkedHashMap;

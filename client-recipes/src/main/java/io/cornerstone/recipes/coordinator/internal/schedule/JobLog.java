@@ -3,7 +3,11 @@ package io.cornerstone.recipes.coordinator.internal.schedule;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobState.Position;
+import io.cornerstone.recipes.internal.layout.jobs.HistoryLine;
+import io.cornerstone.recipes.internal.layout.jobs.JobState;
+import io.cornerstone.recipes.internal.layout.jobs.JobState.Position;
+import io.cornerstone.recipes.internal.layout.jobs.LiveKeys;
+import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
 import java.util.Optional;
 
 /**

@@ -2,13 +2,16 @@ package io.cornerstone.recipes.coordinator.internal.schedule;
 
 import static com.google.common.collect.Comparators.max;
 import static com.google.common.collect.Comparators.min;
-import static io.cornerstone.recipes.coordinator.internal.schedule.DueTimes.isFarAhead;
+import static io.cornerstone.recipes.internal.layout.schedule.DueTimes.isFarAhead;
 
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobState.Attempt;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobState.Position;
+import io.cornerstone.recipes.internal.layout.jobs.JobState;
+import io.cornerstone.recipes.internal.layout.jobs.JobState.Attempt;
+import io.cornerstone.recipes.internal.layout.jobs.JobState.Position;
+import io.cornerstone.recipes.internal.layout.schedule.DueTimes;
+import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

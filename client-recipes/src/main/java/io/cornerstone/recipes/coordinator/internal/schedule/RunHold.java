@@ -5,6 +5,8 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
+import io.cornerstone.recipes.internal.layout.jobs.Instances;
+import io.cornerstone.recipes.internal.layout.jobs.LiveKeys;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

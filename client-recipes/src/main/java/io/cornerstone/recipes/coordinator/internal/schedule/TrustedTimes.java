@@ -1,13 +1,16 @@
 package io.cornerstone.recipes.coordinator.internal.schedule;
 
 import static com.google.common.collect.Comparators.max;
-import static io.cornerstone.recipes.coordinator.internal.schedule.DueTimes.isFarAhead;
+import static io.cornerstone.recipes.internal.layout.schedule.DueTimes.isFarAhead;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.JobRecord.Outcome;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobState.Position;
 import io.cornerstone.recipes.coordinator.internal.schedule.Planner.Availability;
+import io.cornerstone.recipes.internal.layout.jobs.JobState;
+import io.cornerstone.recipes.internal.layout.jobs.JobState.Position;
+import io.cornerstone.recipes.internal.layout.jobs.LiveKeys;
+import io.cornerstone.recipes.internal.layout.schedule.DueTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -3,8 +3,8 @@
  *
  * <h2>A scheduled job</h2>
  *
- * <p>{@code JobKeys} has the keys ({@code docs/internals/jobs.md}), and {@code
- * coordinator.internal.cron} the expressions.
+ * <p>{@code JobKeys} has the keys ({@code docs/internals/jobs.md}), {@code internal.layout.jobs}
+ * their values, and {@code internal.layout.cron} the expressions.
  *
  * <ol>
  *   <li>{@code Scheduler} follows the keys of all jobs with one watch, and keeps a {@code JobCopy}

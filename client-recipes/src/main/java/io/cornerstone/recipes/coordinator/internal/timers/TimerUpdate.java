@@ -10,6 +10,7 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
+import io.cornerstone.recipes.internal.layout.timers.TimerState;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Outcome;

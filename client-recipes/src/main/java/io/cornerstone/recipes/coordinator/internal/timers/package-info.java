@@ -1,5 +1,5 @@
 /**
- * Timers by key: their stored state, its changes, and the worker that runs them.
+ * Timers by key: the writes of their state, and the worker that runs them.
  *
  * <h2>A timer</h2>
  *

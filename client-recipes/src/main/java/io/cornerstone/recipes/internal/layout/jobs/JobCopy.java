@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.coordinator.internal.schedule;
+package io.cornerstone.recipes.internal.layout.jobs;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
@@ -8,20 +8,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A local copy of the live keys of one job. Not thread-safe. */
-final class JobCopy {
+public final class JobCopy {
   private final JobKeys job;
   private final Instances instances;
 
   /** The few keys that are no declarations. */
   private final Map<Bytes, KeyValue> others = new LinkedHashMap<>();
 
-  JobCopy(JobKeys job) {
+  public JobCopy(JobKeys job) {
     this.job = job;
     this.instances = new Instances(job);
   }
 
   /** Adds or replaces a key of this job. */
-  void put(KeyValue kv) {
+  public void put(KeyValue kv) {
     remove(kv.key());
     if (!kv.key().startsWith(job.instances())) {
       others.put(kv.key(), kv);
@@ -30,16 +30,16 @@ final class JobCopy {
     }
   }
 
-  void remove(Bytes key) {
+  public void remove(Bytes key) {
     others.remove(key);
     instances.remove(key);
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return others.isEmpty() && instances.isEmpty();
   }
 
-  LiveKeys read() {
+  public LiveKeys read() {
     Optional<KeyValue> stateKey = Optional.ofNullable(others.get(job.state()));
     return new LiveKeys(
         stateKey,

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.coordinator.internal.schedule;
+package io.cornerstone.recipes.internal.layout.schedule;
 
 import static java.util.Objects.requireNonNull;
 
@@ -19,7 +19,7 @@ public abstract class ScheduleAccess {
     instance = access;
   }
 
-  static ScheduleAccess get() {
+  public static ScheduleAccess get() {
     try {
       MethodHandles.lookup().ensureInitialized(Schedule.class);
     } catch (IllegalAccessException e) {

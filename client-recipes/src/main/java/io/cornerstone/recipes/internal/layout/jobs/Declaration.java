@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.coordinator.internal.schedule;
+package io.cornerstone.recipes.internal.layout.jobs;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.internal.layout.Fields;
@@ -15,7 +15,7 @@ import java.util.Optional;
  *     and keeps it from starting the job. It is 0 if there is none
  * @param isGivenUp is written by an operator, to end the wait for that run
  */
-record Declaration(
+public record Declaration(
     String application,
     String instance,
     String schedule,
@@ -23,7 +23,7 @@ record Declaration(
     long firstRevision,
     long awaitedRun,
     boolean isGivenUp) {
-  static Optional<Declaration> decode(Bytes value) {
+  public static Optional<Declaration> decode(Bytes value) {
     return Fields.decodeVersioned(
         value,
         fields ->
@@ -37,15 +37,15 @@ record Declaration(
                 fields.flag("given-up")));
   }
 
-  Declaration awaiting(long run) {
+  public Declaration awaiting(long run) {
     return new Declaration(application, instance, schedule, since, firstRevision, run, false);
   }
 
-  Declaration givenUp() {
+  public Declaration givenUp() {
     return new Declaration(application, instance, schedule, since, firstRevision, awaitedRun, true);
   }
 
-  Bytes encode() {
+  public Bytes encode() {
     return new Fields()
         .with("application", application)
         .with("instance", instance)

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.coordinator.internal.schedule;
+package io.cornerstone.recipes.internal.layout.jobs;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.JobRecord.Outcome;
@@ -11,7 +11,7 @@ import java.util.Optional;
  * The stored state of a job. Each write compares the state that it replaces. So only one instance
  * claims a due time, and an attempt gets only one outcome.
  *
- * @param replaced is an earlier position that a wrong clock may have overwritten; see {@link
+ * @param replaced is an earlier position that a wrong clock may have overwritten; see {@code
  *     TrustedTimes}
  * @param attempt is present from the claim of a due time until its last attempt has an outcome
  * @param lines is the number of the next line of the history
@@ -54,7 +54,7 @@ public record JobState(
       String instance,
       Instant startedAt,
       Optional<Instant> retryAt) {
-    Attempt waiting(int ended, int endedByCutOff, Instant until) {
+    public Attempt waiting(int ended, int endedByCutOff, Instant until) {
       return waiting(ended, endedByCutOff, shutdowns, until);
     }
 
@@ -70,16 +70,16 @@ public record JobState(
           Optional.of(until));
     }
 
-    Attempt afterShutdown(Instant now) {
+    public Attempt afterShutdown(Instant now) {
       return waiting(number, cutOffs + 1, shutdowns + 1, now);
     }
 
-    int usedRepeats() {
+    public int usedRepeats() {
       return cutOffs - shutdowns;
     }
   }
 
-  static JobState first(Position position) {
+  public static JobState first(Position position) {
     return new JobState(
         position,
         Optional.empty(),
@@ -91,23 +91,23 @@ public record JobState(
   }
 
   /** Whether the state has an attempt without an outcome. */
-  boolean isRunning() {
+  public boolean isRunning() {
     return attempt.filter(open -> open.retryAt().isEmpty()).isPresent();
   }
 
-  JobState with(Position moved) {
+  public JobState with(Position moved) {
     return new JobState(moved, replaced, attempt, lines, created, lastSuccess, lastOutcome);
   }
 
-  JobState withReplaced(Optional<Position> old) {
+  public JobState withReplaced(Optional<Position> old) {
     return new JobState(position, old, attempt, lines, created, lastSuccess, lastOutcome);
   }
 
-  JobState with(Optional<Attempt> next) {
+  public JobState with(Optional<Attempt> next) {
     return new JobState(position, replaced, next, lines, created, lastSuccess, lastOutcome);
   }
 
-  JobState with(HistoryLine line) {
+  public JobState with(HistoryLine line) {
     return new JobState(
         position,
         replaced,
@@ -118,7 +118,7 @@ public record JobState(
         line.outcome() == Outcome.MISSED ? lastOutcome : Optional.of(line.outcome()));
   }
 
-  static Optional<JobState> decode(Bytes value) {
+  public static Optional<JobState> decode(Bytes value) {
     return Fields.decodeVersioned(
         value,
         fields ->
@@ -159,7 +159,7 @@ public record JobState(
         fields.anyTime("retry"));
   }
 
-  Bytes encode() {
+  public Bytes encode() {
     Fields fields = new Fields();
     add(fields, "", position);
     replaced.ifPresent(old -> add(fields, REPLACED, old));

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.coordinator.internal.schedule;
+package io.cornerstone.recipes.internal.layout.schedule;
 
 import io.cornerstone.recipes.Schedule;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.coordinator.internal.schedule;
+package io.cornerstone.recipes.internal.layout.jobs;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
@@ -56,7 +56,7 @@ public record HistoryLine(
         .toList();
   }
 
-  static Optional<HistoryLine> decode(Bytes value) {
+  public static Optional<HistoryLine> decode(Bytes value) {
     return Fields.decodeVersioned(
         value,
         fields ->
@@ -82,7 +82,7 @@ public record HistoryLine(
   }
 
   /** Marks the run as given up. A run that has called {@code complete} stays a success. */
-  HistoryLine givenUp(Instant now) {
+  public HistoryLine givenUp(Instant now) {
     return outcome == Outcome.SUCCEEDED ? this : with(now, detail + GIVEN_UP);
   }
 
@@ -104,7 +104,7 @@ public record HistoryLine(
         missedUntil);
   }
 
-  Bytes encode() {
+  public Bytes encode() {
     return new Fields()
         .with("number", number)
         .with("scheduled", scheduledAt)

@@ -1,9 +1,9 @@
-package io.cornerstone.recipes.coordinator.internal.schedule;
+package io.cornerstone.recipes.internal.layout.schedule;
 
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.coordinator.internal.cron.Cron;
+import io.cornerstone.recipes.internal.layout.cron.Cron;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,7 +113,7 @@ public final class ScheduleText {
   }
 
   /** Returns the start of a period, or nothing if the schedule has no start. */
-  static Optional<Instant> start(String text) {
+  public static Optional<Instant> start(String text) {
     return as(Every.class, text).flatMap(Every::start);
   }
 

@@ -1,13 +1,13 @@
-package io.cornerstone.recipes.coordinator.internal.timers;
+package io.cornerstone.recipes.internal.layout.timers;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.coordinator.internal.schedule.DueTimes;
-import io.cornerstone.recipes.coordinator.internal.schedule.ScheduleText;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
 import io.cornerstone.recipes.internal.layout.Fields;
 import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
+import io.cornerstone.recipes.internal.layout.schedule.DueTimes;
+import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -58,14 +58,14 @@ public record TimerState(
    * @param wakeMillis the time until which the item is delayed. During a back-off it is later than
    *     {@code runMillis}
    * @param isOutdated whether the timer was set or cancelled after the item had become ready, or
-   *     the item was not found; see {@link TimerWrites#change}
+   *     the item was not found; see {@code TimerWrites.change}
    */
   public record Item(long runMillis, long wakeMillis, boolean isOutdated) {
-    String id(String key) {
+    public String id(String key) {
       return TimerKeys.itemId(key, runMillis);
     }
 
-    Item outdated() {
+    public Item outdated() {
       return new Item(runMillis, wakeMillis, true);
     }
   }
@@ -112,25 +112,25 @@ public record TimerState(
   }
 
   /** Whether the timer has an item for {@link #runnableAt}, and that item is not outdated. */
-  boolean hasCurrentItem() {
+  public boolean hasCurrentItem() {
     return item.filter(own -> !own.isOutdated())
         .map(Item::runMillis)
         .filter(time -> runnableAt().map(TimerState::millis).equals(Optional.of(time)))
         .isPresent();
   }
 
-  TimerState withItem(Optional<Item> next) {
+  public TimerState withItem(Optional<Item> next) {
     return new TimerState(
         schedule, payload, due, deadLetter, replay, failure, next, rewoundFrom, isPaused);
   }
 
   /** Returns this state with a new item for the next run, or with no item if no run may start. */
-  TimerState withNewItem() {
+  public TimerState withNewItem() {
     return withItem(runnableAt().map(TimerState::millis).map(time -> new Item(time, time, false)));
   }
 
   /** Returns this state with its item delayed until a time. */
-  TimerState wakingAt(long wakeMillis) {
+  public TimerState wakingAt(long wakeMillis) {
     return withItem(item.map(own -> new Item(own.runMillis(), wakeMillis, own.isOutdated())));
   }
 
@@ -140,7 +140,7 @@ public record TimerState(
   }
 
   /** Returns the state after a {@code set}. If the timer starts anew, its item becomes outdated. */
-  TimerState set(Schedule next, Bytes nextPayload, Instant now) {
+  public TimerState set(Schedule next, Bytes nextPayload, Instant now) {
     String text = next.toString();
     Optional<Instant> onlyTime = ScheduleText.onlyTime(text);
     boolean isSame = text.equals(schedule) && (onlyTime.isEmpty() || nextPayload.equals(payload));
@@ -208,7 +208,7 @@ public record TimerState(
    * with the time that was taken back. The times in between have run, or were before the timer was
    * set.
    */
-  TimerState restored(Instant now) {
+  public TimerState restored(Instant now) {
     if (rewoundFrom.isEmpty() || !DueTimes.isFarAhead(now, due.orElseThrow())) {
       return this;
     }
@@ -217,7 +217,7 @@ public record TimerState(
   }
 
   /** Corrects a due time or a back-off that was computed by a clock far ahead of this one. */
-  TimerState rewound(Instant now, Duration backoffMax) {
+  public TimerState rewound(Instant now, Duration backoffMax) {
     Schedule times;
     try {
       times = ScheduleText.parse(schedule);
@@ -232,7 +232,7 @@ public record TimerState(
   }
 
   /** Removes the dead letter if it has this due time. A dead letter with another time stays. */
-  TimerState dismissed(Instant scheduledAt) {
+  public TimerState dismissed(Instant scheduledAt) {
     return deadLetter.equals(Optional.of(scheduledAt))
         ? new TimerState(
             schedule,
@@ -247,11 +247,11 @@ public record TimerState(
         : this;
   }
 
-  TimerState cancelled() {
+  public TimerState cancelled() {
     return ABSENT.withItem(item.map(Item::outdated));
   }
 
-  TimerState replayed() {
+  public TimerState replayed() {
     return deadLetter.isEmpty() || replay.isPresent()
         ? this
         : new TimerState(
@@ -266,13 +266,13 @@ public record TimerState(
             isPaused);
   }
 
-  TimerState withPause(boolean next) {
+  public TimerState withPause(boolean next) {
     return new TimerState(
         schedule, payload, due, deadLetter, replay, failure, item, rewoundFrom, next);
   }
 
   /** Adds a run with this due time, unless the timer is missing or has an additional run. */
-  TimerState withRunAt(Instant time) {
+  public TimerState withRunAt(Instant time) {
     return !isSet() || replay.isPresent()
         ? this
         : new TimerState(
@@ -287,7 +287,7 @@ public record TimerState(
             isPaused);
   }
 
-  TimerState failed(StoredFailure last) {
+  public TimerState failed(StoredFailure last) {
     return deadLetter.isPresent()
         ? this
         : new TimerState(
@@ -309,7 +309,7 @@ public record TimerState(
    * @param covered the run counts for all due times up to this one
    * @param lastFailure empty after a success
    */
-  TimerState ran(TimerState claimed, Instant covered, Optional<StoredFailure> lastFailure) {
+  public TimerState ran(TimerState claimed, Instant covered, Optional<StoredFailure> lastFailure) {
     boolean wasReplay = claimed.replay.isPresent();
     Optional<Instant> dead = lastFailure.isPresent() ? claimed.runAt() : deadLetter;
     return new TimerState(
@@ -330,7 +330,7 @@ public record TimerState(
     return times.next(sameRun.isAfter(scheduledAt) && sameRun.isAfter(covered) ? sameRun : covered);
   }
 
-  Bytes encode() {
+  public Bytes encode() {
     return new Fields()
         .with("schedule", schedule)
         .withAny("due", due)

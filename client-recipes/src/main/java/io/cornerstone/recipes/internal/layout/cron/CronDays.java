@@ -1,7 +1,7 @@
-package io.cornerstone.recipes.coordinator.internal.cron;
+package io.cornerstone.recipes.internal.layout.cron;
 
-import static io.cornerstone.recipes.coordinator.internal.cron.CronField.DAY_OF_MONTH;
-import static io.cornerstone.recipes.coordinator.internal.cron.CronField.DAY_OF_WEEK;
+import static io.cornerstone.recipes.internal.layout.cron.CronField.DAY_OF_MONTH;
+import static io.cornerstone.recipes.internal.layout.cron.CronField.DAY_OF_WEEK;
 import static java.util.stream.Collectors.toMap;
 
 import java.time.LocalDate;

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.coordinator.internal.schedule;
+package io.cornerstone.recipes.internal.layout.jobs;
 
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.JobRecord.Outcome;
@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * A job as users and tools see it.
  *
- * @param runToken names the current run for {@link JobStore#stop}. It is 0 if there is no run
+ * @param runToken names the current run for {@code JobStore.stop}. It is 0 if there is no run
  * @param attempt is the latest attempt at a due time that is not finished. If it has no time for a
  *     retry, and {@code runningOn} is empty, it was cut off
  * @param lastOutcome is the outcome of the last run, so it is never {@code MISSED}

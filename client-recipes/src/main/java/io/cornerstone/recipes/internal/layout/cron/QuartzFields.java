@@ -1,6 +1,6 @@
-package io.cornerstone.recipes.coordinator.internal.cron;
+package io.cornerstone.recipes.internal.layout.cron;
 
-import static io.cornerstone.recipes.coordinator.internal.cron.CronField.DAY_OF_WEEK;
+import static io.cornerstone.recipes.internal.layout.cron.CronField.DAY_OF_WEEK;
 
 import java.util.Arrays;
 import java.util.BitSet;

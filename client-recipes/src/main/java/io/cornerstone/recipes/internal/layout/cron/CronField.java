@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.coordinator.internal.cron;
+package io.cornerstone.recipes.internal.layout.cron;
 
 import java.util.List;
 

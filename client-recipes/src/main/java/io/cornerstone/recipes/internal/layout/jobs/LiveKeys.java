@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.coordinator.internal.schedule;
+package io.cornerstone.recipes.internal.layout.jobs;
 
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param state is empty if {@code stateKey} is missing or unreadable
  * @param instances is no snapshot: it follows the later changes of the {@link JobCopy}
  */
-record LiveKeys(
+public record LiveKeys(
     Optional<KeyValue> stateKey,
     Optional<JobState> state,
     boolean isPaused,
@@ -24,28 +24,28 @@ record LiveKeys(
     Optional<KeyValue> hold,
     Instances instances) {
   /** Reads the keys of a job, and ignores those of other jobs. */
-  static LiveKeys among(JobKeys job, Collection<KeyValue> keys) {
+  public static LiveKeys among(JobKeys job, Collection<KeyValue> keys) {
     JobCopy copy = new JobCopy(job);
     keys.stream().filter(kv -> job.owns(kv.key())).forEach(copy::put);
     return copy.read();
   }
 
-  Optional<String> runningOn() {
+  public Optional<String> runningOn() {
     return hold.map(kv -> kv.value().utf8());
   }
 
   /** Returns the fencing token of the current run, or 0 if there is no run. */
-  long runToken() {
+  public long runToken() {
     return hold.map(KeyValue::createRevision).orElse(0L);
   }
 
   /** An operator requests a stop by writing the key of the hold a second time. */
-  boolean isStopRequested() {
+  public boolean isStopRequested() {
     return hold.filter(kv -> kv.version() > 1).isPresent();
   }
 
   /** Whether a run has timed out or was stopped, and still has its hold. */
-  boolean isStuck() {
+  public boolean isStuck() {
     return isStopRequested()
         || (hold.isPresent()
             && state
@@ -55,7 +55,7 @@ record LiveKeys(
   }
 
   /** Returns the revision of the last change of the state, or 0 if there is no state. */
-  long stateRevision() {
+  public long stateRevision() {
     return stateKey.map(KeyValue::modRevision).orElse(0L);
   }
 
@@ -63,7 +63,7 @@ record LiveKeys(
    * Returns the conditions that the keys which a plan depends on are unchanged. They also compare
    * the value of the state, because revisions can repeat after a restore.
    */
-  List<Compare> unchanged(JobKeys job) {
+  public List<Compare> unchanged(JobKeys job) {
     List<Compare> conditions = new ArrayList<>();
     conditions.add(Compare.modRevision(job.state(), Relation.EQUAL, stateRevision()));
     stateKey.ifPresent(kv -> conditions.add(Compare.value(kv.key(), Relation.EQUAL, kv.value())));

@@ -1,4 +1,4 @@
-package io.cornerstone.recipes.coordinator.internal.schedule;
+package io.cornerstone.recipes.internal.layout.jobs;
 
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * a pass over all instances. A declaration is decoded once, at the first question after its change.
  * Not thread-safe.
  */
-final class Instances {
+public final class Instances {
   private final JobKeys job;
   private final Map<Bytes, KeyValue> undecoded = new LinkedHashMap<>();
   private final Map<Bytes, Instance> byKey = new HashMap<>();
@@ -37,18 +37,18 @@ final class Instances {
    * @param revision is that of the instance's first declaration, so a new session does not make the
    *     instance seem younger. The exception is a restore that has lowered the revisions
    */
-  record Instance(Bytes key, LeaseId lease, Declaration declared, long revision) {}
+  public record Instance(Bytes key, LeaseId lease, Declaration declared, long revision) {}
 
   Instances(JobKeys job) {
     this.job = job;
   }
 
   /** Adds a key that is not known. */
-  void add(KeyValue declaration) {
+  public void add(KeyValue declaration) {
     undecoded.put(declaration.key(), declaration);
   }
 
-  void remove(Bytes key) {
+  public void remove(Bytes key) {
     undecoded.remove(key);
     Instance known = byKey.remove(key);
     if (known != null) {
@@ -58,30 +58,30 @@ final class Instances {
     }
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return undecoded.isEmpty() && byKey.isEmpty();
   }
 
   /** Returns all instances, with the latest declaration first. */
-  Stream<Instance> stream() {
+  public Stream<Instance> stream() {
     decodeNew();
     return latestFirst.stream();
   }
 
-  Optional<Instance> withSession(LeaseId lease) {
+  public Optional<Instance> withSession(LeaseId lease) {
     decodeNew();
     return Optional.ofNullable(byKey.get(job.instance(lease)))
         .filter(one -> one.lease().equals(lease));
   }
 
   /** Returns the earliest {@link Declaration#since}. */
-  Optional<Instant> earliestSince() {
+  public Optional<Instant> earliestSince() {
     decodeNew();
     return since.elementSet().stream().findFirst();
   }
 
   /** Returns each application once. */
-  Stream<String> applications() {
+  public Stream<String> applications() {
     decodeNew();
     return applications.elementSet().stream();
   }
