@@ -22,12 +22,12 @@ public final class Bytes implements Comparable<Bytes> {
     BytesAccess.register(
         new BytesAccess() {
           @Override
-          protected byte[] arrayOf(Bytes bytes) {
+          public byte[] array(Bytes bytes) {
             return bytes.array;
           }
 
           @Override
-          protected Bytes wrapArray(byte[] array) {
+          public Bytes wrap(byte[] array) {
             return array.length == 0 ? EMPTY : new Bytes(array);
           }
         });

@@ -11,6 +11,7 @@ import io.cornerstone.recipes.coordinator.internal.AwaitedStage;
 import io.cornerstone.recipes.coordinator.internal.ClusterLock;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.DetachedHold;
+import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.recipes.coordinator.internal.LockedRun;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
@@ -38,7 +39,13 @@ import org.jspecify.annotations.Nullable;
  */
 public class CoordinatedAccess {
   static {
-    AsyncAccess.setAccessor(CoordinatedAccess::withoutThread);
+    LockAccess.register(
+        new LockAccess() {
+          @Override
+          public AsyncAccess withoutThread(CoordinatedAccess access) {
+            return access.withoutThread();
+          }
+        });
   }
 
   private final Context context;

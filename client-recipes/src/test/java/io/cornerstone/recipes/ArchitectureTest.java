@@ -17,6 +17,7 @@ import io.cornerstone.client.fake.AndroidGuava;
 import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.config.internal.ConfigAccess;
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
+import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.recipes.internal.layout.cron.QuartzSpelling;
 import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.session.EphemeralKey;
@@ -105,6 +106,7 @@ class ArchitectureTest {
         .ignoreDependency(ConfigAccess.class, LiveConfig.class)
         .ignoreDependency(equivalentTo(QueueAccess.class), resideInAPackage(ROOT + "queue"))
         .ignoreDependency(equivalentTo(SessionAccess.class), resideInAPackage(ROOT + "session"))
+        .ignoreDependency(LockAccess.class, CoordinatedAccess.class)
         .ignoreDependency(AsyncAccess.class, CoordinatedAccess.class)
         .ignoreDependency(AsyncAccess.class, Coordinator.class)
         // It logs under the name of the public class.

@@ -29,13 +29,13 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class EmbeddedServer implements AutoCloseable {
   static {
-    ServerAccess.register(EmbeddedServer::new, new ConfigInternals());
+    ServerAccess.register(new ServerInternals());
   }
 
   private final ServerConfig config;
   private final ServerRun run;
 
-  private EmbeddedServer(ServerConfig config, ServerRun run) {
+  EmbeddedServer(ServerConfig config, ServerRun run) {
     this.config = config;
     this.run = run;
   }

@@ -279,7 +279,7 @@ class ArchitectureTest {
         .and()
         .doNotHaveSimpleName("SnapshotRestore")
         .and()
-        .doNotHaveSimpleName("ConfigInternals")
+        .doNotHaveSimpleName("ServerInternals")
         .should()
         .dependOnClassesThat(resideInAPackage(SERVER + "..").and(not(resideInAPackage(SERVER))))
         .check(CLASSES);

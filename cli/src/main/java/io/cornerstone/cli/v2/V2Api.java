@@ -99,7 +99,7 @@ public final class V2Api implements HttpExtension {
             return Optional.of(api);
           }
         };
-    return ServerAccess.server(config, ServerRun.start(config, seams));
+    return ServerAccess.get().server(config, ServerRun.start(config, seams));
   }
 
   @Override

@@ -1,7 +1,9 @@
 package io.cornerstone.client.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Bytes;
-import java.util.Objects;
+import java.lang.invoke.MethodHandles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,26 +21,21 @@ public abstract class BytesAccess {
     instance = access;
   }
 
-  /** The internal array. Callers must not write to it. */
-  public static byte[] array(Bytes bytes) {
-    return instance().arrayOf(bytes);
+  /** Returns the implementation, also if {@link Bytes} has not been used yet. */
+  public static BytesAccess get() {
+    if (instance == null) {
+      try {
+        MethodHandles.lookup().ensureInitialized(Bytes.class);
+      } catch (IllegalAccessException e) {
+        throw new LinkageError("Bytes is not public", e);
+      }
+    }
+    return requireNonNull(instance);
   }
+
+  /** The internal array. Callers must not write to it. */
+  public abstract byte[] array(Bytes bytes);
 
   /** Wraps an array, which must not change afterwards. */
-  public static Bytes wrap(byte[] array) {
-    return instance().wrapArray(array);
-  }
-
-  protected abstract byte[] arrayOf(Bytes bytes);
-
-  protected abstract Bytes wrapArray(byte[] array);
-
-  private static BytesAccess instance() {
-    BytesAccess access = instance;
-    if (access == null) {
-      Bytes.EMPTY.isEmpty(); // Initializes the class, which registers the access.
-      access = instance;
-    }
-    return Objects.requireNonNull(access);
-  }
+  public abstract Bytes wrap(byte[] array);
 }

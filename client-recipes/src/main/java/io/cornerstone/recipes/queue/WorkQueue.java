@@ -84,8 +84,7 @@ public final class WorkQueue<T> implements AutoCloseable {
     QueueAccess.register(
         new QueueAccess() {
           @Override
-          protected <V> CompletableFuture<Delivery<V>> takeFrom(
-              WorkQueue<V> queue, WorkerTakes takes) {
+          public <V> CompletableFuture<Delivery<V>> take(WorkQueue<V> queue, WorkerTakes takes) {
             return queue.takeFor(takes);
           }
         });

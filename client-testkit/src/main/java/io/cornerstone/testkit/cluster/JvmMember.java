@@ -145,7 +145,7 @@ final class JvmMember extends TestMember {
 
   private void launch(ServerConfig config) {
     ServerRun run = ServerRun.start(config, faults);
-    running = new Running(ServerAccess.server(config, run), run);
+    running = new Running(ServerAccess.get().server(config, run), run);
   }
 
   @Override

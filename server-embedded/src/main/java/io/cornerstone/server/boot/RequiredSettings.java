@@ -43,6 +43,6 @@ final class RequiredSettings {
   private static boolean hasFilesOfUnknownOwner(JoinConfig join) {
     return join.snapshotDir().isPresent()
         && join.clusterName().isEmpty()
-        && !ServerAccess.config().isRestoreChosen(join);
+        && !ServerAccess.get().isRestoreChosen(join);
   }
 }

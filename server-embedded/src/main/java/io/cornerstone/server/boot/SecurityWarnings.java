@@ -13,7 +13,7 @@ import java.util.Set;
 public final class SecurityWarnings {
   private static final ServerLog log = ServerLog.of(SecurityWarnings.class);
 
-  private final ConfigAccess access = ServerAccess.config();
+  private final ServerAccess access = ServerAccess.get();
   private final Set<String> lines = new LinkedHashSet<>();
 
   private SecurityWarnings() {}

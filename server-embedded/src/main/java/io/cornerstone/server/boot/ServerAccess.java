@@ -1,9 +1,14 @@
 package io.cornerstone.server.boot;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.server.EmbeddedServer;
+import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ServerConfig;
-import java.util.Objects;
-import java.util.function.BiFunction;
+import io.cornerstone.server.TlsConfig;
+import java.lang.invoke.MethodHandles;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,39 +16,41 @@ import org.jspecify.annotations.Nullable;
  * reaches the hidden part of the configuration.
  *
  * <p>Public methods for that would be part of the API. Therefore {@link EmbeddedServer} registers
- * both here when it is loaded.
+ * the implementation here when it is initialized.
  */
-public final class ServerAccess {
-  private record Registered(
-      BiFunction<ServerConfig, ServerRun, EmbeddedServer> constructor, ConfigAccess config) {}
-
-  private static volatile @Nullable Registered registered;
-
-  private ServerAccess() {}
+public abstract class ServerAccess {
+  private static volatile @Nullable ServerAccess instance;
 
   /** Called once, by {@link EmbeddedServer}. */
-  public static void register(
-      BiFunction<ServerConfig, ServerRun, EmbeddedServer> constructor, ConfigAccess config) {
-    registered = new Registered(constructor, config);
+  public static void register(ServerAccess access) {
+    instance = access;
+  }
+
+  /** Returns the implementation, also if {@link EmbeddedServer} has not been used yet. */
+  public static ServerAccess get() {
+    if (instance == null) {
+      try {
+        MethodHandles.lookup().ensureInitialized(EmbeddedServer.class);
+      } catch (IllegalAccessException e) {
+        throw new LinkageError("EmbeddedServer is not public", e);
+      }
+    }
+    return requireNonNull(instance);
   }
 
   /** Returns the public view of a run. */
-  public static EmbeddedServer server(ServerConfig config, ServerRun run) {
-    return registered().constructor().apply(config, run);
-  }
+  public abstract EmbeddedServer server(ServerConfig config, ServerRun run);
 
-  public static ConfigAccess config() {
-    return registered().config();
-  }
+  /** Returns whether the user has turned restoring on or off. */
+  public abstract boolean isRestoreChosen(JoinConfig join);
 
-  private static Registered registered() {
-    if (registered == null) {
-      try {
-        Class.forName(EmbeddedServer.class.getName()); // Initializes it.
-      } catch (ClassNotFoundException e) {
-        throw new LinkageError(e.getMessage(), e);
-      }
-    }
-    return Objects.requireNonNull(registered);
-  }
+  public abstract boolean hasAcceptedPlaceholder(JoinConfig join);
+
+  /** Returns whether the last CAs that were set are an empty list. */
+  public abstract boolean hasEmptyCaList(TlsConfig tls);
+
+  /** Returns empty if the settings come from Java calls. */
+  public abstract Optional<UnaryOperator<String>> settingNames(TlsConfig tls);
+
+  public abstract TlsConfig withSettingNames(TlsConfig tls, UnaryOperator<String> names);
 }

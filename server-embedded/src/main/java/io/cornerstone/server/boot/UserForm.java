@@ -45,7 +45,7 @@ public final class UserForm {
   }
 
   private static SettingNames of(TlsConfig clients, TlsConfig peers) {
-    return ServerAccess.config()
+    return ServerAccess.get()
         .settingNames(clients)
         .<SettingNames>map(names -> names::apply)
         .orElse(
@@ -63,6 +63,6 @@ public final class UserForm {
 
   /** Returns the TLS settings for clients of a server whose messages use these names. */
   public static TlsConfig set(TlsConfig clientTls, SettingNames names) {
-    return ServerAccess.config().withSettingNames(clientTls, names::of);
+    return ServerAccess.get().withSettingNames(clientTls, names::of);
   }
 }

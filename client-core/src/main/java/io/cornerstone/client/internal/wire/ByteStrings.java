@@ -20,7 +20,7 @@ public final class ByteStrings {
   public static ByteString of(Bytes bytes) {
     return bytes.isEmpty()
         ? ByteString.EMPTY
-        : UnsafeByteOperations.unsafeWrap(BytesAccess.array(bytes));
+        : UnsafeByteOperations.unsafeWrap(BytesAccess.get().array(bytes));
   }
 
   /** Converts bytes of a response. */
@@ -35,7 +35,7 @@ public final class ByteStrings {
       throw new IllegalStateException("writing to memory failed", e);
     }
     byte[] array = whole.array;
-    return BytesAccess.wrap(array == null ? bytes.toByteArray() : array);
+    return BytesAccess.get().wrap(array == null ? bytes.toByteArray() : array);
   }
 
   /** Receives the internal array of a byte string that consists of a single array. */

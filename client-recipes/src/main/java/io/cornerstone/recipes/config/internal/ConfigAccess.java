@@ -21,12 +21,14 @@ public abstract class ConfigAccess {
     instance = access;
   }
 
-  /** Returns the implementation, also if no configuration has been opened yet. */
+  /** Returns the implementation, also if {@link LiveConfig} has not been used yet. */
   public static ConfigAccess get() {
-    try {
-      MethodHandles.lookup().ensureInitialized(LiveConfig.class);
-    } catch (IllegalAccessException e) {
-      throw new LinkageError("LiveConfig is not public", e);
+    if (instance == null) {
+      try {
+        MethodHandles.lookup().ensureInitialized(LiveConfig.class);
+      } catch (IllegalAccessException e) {
+        throw new LinkageError("LiveConfig is not public", e);
+      }
     }
     return requireNonNull(instance);
   }

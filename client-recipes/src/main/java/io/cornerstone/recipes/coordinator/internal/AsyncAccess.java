@@ -1,7 +1,5 @@
 package io.cornerstone.recipes.coordinator.internal;
 
-import static java.util.Objects.requireNonNull;
-
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.CoordinatedAccess;
@@ -36,15 +34,8 @@ public record AsyncAccess(
     BlockingLock<Acquisition> lock,
     @Nullable Duration holdTimeout,
     Function<Hold, CoordinatedHold> wrap) {
-  private static volatile @Nullable Function<CoordinatedAccess, AsyncAccess> accessor;
-
-  /** Called once, by {@link CoordinatedAccess}, whose API does not show this class. */
-  public static void setAccessor(Function<CoordinatedAccess, AsyncAccess> function) {
-    accessor = function;
-  }
-
   public static AsyncAccess of(CoordinatedAccess access) {
-    return requireNonNull(accessor).apply(access);
+    return LockAccess.get().withoutThread(access);
   }
 
   /**

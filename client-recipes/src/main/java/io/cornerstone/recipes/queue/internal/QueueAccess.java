@@ -9,12 +9,13 @@ import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.queue.PostponeException;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
+import java.lang.invoke.MethodHandles;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Uses a {@link WorkQueue} with arguments that its public API lacks. That class registers the
- * implementation when it is initialized, so before any caller can have a queue to pass.
+ * implementation when it is initialized.
  */
 public abstract class QueueAccess {
   private static volatile @Nullable QueueAccess instance;
@@ -24,9 +25,16 @@ public abstract class QueueAccess {
     instance = access;
   }
 
-  /** As {@link WorkQueue#take()}, by the rules of a worker. */
-  public static <T> CompletableFuture<Delivery<T>> take(WorkQueue<T> queue, WorkerTakes takes) {
-    return requireNonNull(instance).takeFrom(queue, takes);
+  /** Returns the implementation, also if {@link WorkQueue} has not been used yet. */
+  public static QueueAccess get() {
+    if (instance == null) {
+      try {
+        MethodHandles.lookup().ensureInitialized(WorkQueue.class);
+      } catch (IllegalAccessException e) {
+        throw new LinkageError("WorkQueue is not public", e);
+      }
+    }
+    return requireNonNull(instance);
   }
 
   /** The rules for the attempts at an item or a timer. */
@@ -35,6 +43,6 @@ public abstract class QueueAccess {
         .postponedBy(PostponeException.class, PostponeException::delay);
   }
 
-  protected abstract <T> CompletableFuture<Delivery<T>> takeFrom(
-      WorkQueue<T> queue, WorkerTakes takes);
+  /** As {@link WorkQueue#take()}, by the rules of a worker. */
+  public abstract <T> CompletableFuture<Delivery<T>> take(WorkQueue<T> queue, WorkerTakes takes);
 }

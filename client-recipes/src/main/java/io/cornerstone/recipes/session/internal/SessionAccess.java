@@ -21,7 +21,7 @@ public abstract class SessionAccess {
     instance = access;
   }
 
-  /** Returns the implementation, also if a keeper has not opened its first session yet. */
+  /** Returns the implementation, also if {@link Session} has not been used yet. */
   public static SessionAccess get() {
     if (instance == null) {
       try {

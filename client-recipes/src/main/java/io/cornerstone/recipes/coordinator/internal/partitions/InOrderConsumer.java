@@ -86,7 +86,7 @@ public final class InOrderConsumer<T> {
       awaitPredecessor();
       while (true) {
         context.lifecycle().requireOpen();
-        settle(context.waits().await(QueueAccess.take(queue, takes)), hung);
+        settle(context.waits().await(QueueAccess.get().take(queue, takes)), hung);
       }
     } finally {
       Blocking.awaitEnd(context.client(), queue.closeAsync());

@@ -114,7 +114,7 @@ public final class TimerWorker {
             concurrency,
             options.prefetch(),
             series,
-            () -> QueueAccess.take(queue, takes),
+            () -> QueueAccess.get().take(queue, takes),
             Handling::new,
             hung,
             LOG);

@@ -19,11 +19,14 @@ public abstract class ScheduleAccess {
     instance = access;
   }
 
+  /** Returns the implementation, also if {@link Schedule} has not been used yet. */
   public static ScheduleAccess get() {
-    try {
-      MethodHandles.lookup().ensureInitialized(Schedule.class);
-    } catch (IllegalAccessException e) {
-      throw new LinkageError("Schedule is not public", e);
+    if (instance == null) {
+      try {
+        MethodHandles.lookup().ensureInitialized(Schedule.class);
+      } catch (IllegalAccessException e) {
+        throw new LinkageError("Schedule is not public", e);
+      }
     }
     return requireNonNull(instance);
   }

@@ -1,11 +1,17 @@
 package io.cornerstone.server;
 
-import io.cornerstone.server.boot.ConfigAccess;
+import io.cornerstone.server.boot.ServerAccess;
+import io.cornerstone.server.boot.ServerRun;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Gives the other packages what the configuration keeps from users. */
-final class ConfigInternals implements ConfigAccess {
+/** Gives the other packages what a server and its configuration keep from users. */
+final class ServerInternals extends ServerAccess {
+  @Override
+  public EmbeddedServer server(ServerConfig config, ServerRun run) {
+    return new EmbeddedServer(config, run);
+  }
+
   @Override
   public boolean isRestoreChosen(JoinConfig join) {
     return join.isRestoreChosen();
