@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Options of a {@link WorkQueue}. The cluster does not store them, so all processes must use the
- * same, except for the back-off, the timeout and the prefetch. Immutable; start from {@link
- * #DEFAULT}.
+ * Options of a {@link WorkQueue}. The cluster does not store them. All processes that put or replay
+ * items need the same capacity, and all consumers the same number of deliveries and visibility
+ * timeout. Immutable; start from {@link #DEFAULT}.
  */
 public final class QueueOptions {
   /**
