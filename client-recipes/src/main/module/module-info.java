@@ -27,7 +27,11 @@ module io.cornerstone.recipes {
       io.cornerstone.spring;
   exports io.cornerstone.recipes.internal.layout to
       io.cornerstone.spring;
+  exports io.cornerstone.recipes.internal.layout.jobs to
+      io.cornerstone.spring;
   exports io.cornerstone.recipes.internal.plumbing to
+      io.cornerstone.spring;
+  exports io.cornerstone.recipes.internal.watch to
       io.cornerstone.spring;
   exports io.cornerstone.recipes.internal.work to
       io.cornerstone.spring;
@@ -47,7 +51,9 @@ module io.cornerstone.recipes {
   opens io.cornerstone.recipes.internal.commit;
   opens io.cornerstone.recipes.internal.context;
   opens io.cornerstone.recipes.internal.layout;
+  opens io.cornerstone.recipes.internal.layout.jobs;
   opens io.cornerstone.recipes.internal.plumbing;
+  opens io.cornerstone.recipes.internal.watch;
   opens io.cornerstone.recipes.internal.work;
   opens io.cornerstone.recipes.session.internal;
 }
