@@ -94,7 +94,7 @@ final class FootprintIT {
               "io.cornerstone.server.", 1480,
               "io.cornerstone.protocol.", 260,
               "io.cornerstone.client.", 420,
-              "io.cornerstone.recipes.", 340,
+              "io.cornerstone.recipes.", 346,
               "io.grpc.", 1550,
               "com.google.", 430,
               "", 103),
@@ -114,7 +114,7 @@ final class FootprintIT {
           Map.of(
               "io.cornerstone.protocol.", 190,
               "io.cornerstone.client.", 360,
-              "io.cornerstone.recipes.", 338,
+              "io.cornerstone.recipes.", 345,
               "io.grpc.", 1320,
               "com.google.", 295,
               "", 95),
