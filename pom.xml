@@ -63,20 +63,29 @@
     <test.jvm>-Xms512m -Xmn256m -Xmx1g -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.compilers} -XX:ActiveProcessorCount=${test.processors} -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -Dorg.slf4j.simpleLogger.showDateTime=true -Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS</test.jvm>
 
     <!-- Libraries -->
-    <grpc.version>1.85.1</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <protobuf.version>3.25.9</protobuf.version>
-    <!-- gRPC asks for this version for Android. That flavor lacks methods, and must not replace the Guava of an application. -->
-    <guava.version>33.6.0-jre</guava.version>
+    <!-- We stay on the version that gRPC asks for. Its flavor for Android lacks methods, and must not replace the Guava of an application. -->
+    <guava.version>33.7.2-jre</guava.version>
     <resilience4j.version>2.4.0</resilience4j.version>
     <!-- Applications bring their own Micrometer and OpenTelemetry. With newer ones here, the compiler could choose methods that theirs lack. -->
     <micrometer.version>1.15.0</micrometer.version>
     <micrometer-tracing.version>1.5.0</micrometer-tracing.version>
     <opentelemetry.version>1.50.0</opentelemetry.version>
+    <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <!-- Applications bring their own Jackson too, so we stay on the lines that Spring Boot 3.5 and 4.0 set. -->
+    <jackson2.version>2.21.10</jackson2.version>
+    <jackson3.version>3.1.10</jackson3.version>
+    <gson.version>2.15.0</gson.version>
+    <shedlock.version>6.10.0</shedlock.version>
+    <picocli.version>4.7.7</picocli.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
+    <!-- The newest version that runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
-    <errorprone-annotations.version>2.50.0</errorprone-annotations.version>
-    <nullaway.version>0.12.10</nullaway.version>
+    <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <testcontainers.version>2.0.5</testcontainers.version>
@@ -93,33 +102,26 @@
     <errorprone.futures>ERROR</errorprone.futures>
     <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:CustomInitializerAnnotations=org.junit.jupiter.params.BeforeParameterizedClassInvocation -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -Xep:MissingOverride:ERROR -Xep:GuardedBy:ERROR -Xep:UnusedVariable:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:FutureReturnValueIgnored:${errorprone.futures} -Xep:MissingSummary:OFF</errorprone.flags>
 
-    <!-- Plugins -->
+    <!-- Plugins, each in the newest version that runs on Maven 3.8.7. -->
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
-    <maven-resources-plugin.version>3.3.1</maven-resources-plugin.version>
+    <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
     <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
-    <maven-jar-plugin.version>3.4.2</maven-jar-plugin.version>
-    <maven-source-plugin.version>3.3.1</maven-source-plugin.version>
-    <maven-javadoc-plugin.version>3.11.2</maven-javadoc-plugin.version>
+    <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
+    <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
+    <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
     <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
     <moditect.version>1.2.2.Final</moditect.version>
-    <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
-    <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
-    <maven-site-plugin.version>3.21.0</maven-site-plugin.version>
-    <maven-shade-plugin.version>3.6.1</maven-shade-plugin.version>
+    <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
+    <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
+    <maven-site-plugin.version>3.22.0</maven-site-plugin.version>
+    <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
     <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
-    <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
-    <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
-    <jackson2.version>2.21.4</jackson2.version>
-    <jackson3.version>3.1.8</jackson3.version>
-    <gson.version>2.14.0</gson.version>
-    <shedlock.version>6.9.2</shedlock.version>
-    <picocli.version>4.7.7</picocli.version>
-    <jose4j.version>0.9.7</jose4j.version>
+    <spotless-maven-plugin.version>3.12.0</spotless-maven-plugin.version>
     <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
-    <build-helper-maven-plugin.version>3.6.1</build-helper-maven-plugin.version>
-    <exec-maven-plugin.version>3.5.1</exec-maven-plugin.version>
+    <build-helper-maven-plugin.version>3.6.2</build-helper-maven-plugin.version>
+    <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
   </properties>
 
   <dependencyManagement>

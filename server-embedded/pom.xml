@@ -67,7 +67,7 @@
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-crypto</artifactId>
-      <version>7.2.0</version>
+      <version>7.2.1</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>

@@ -16,16 +16,18 @@
   <!-- The oldest versions that are served; tools/spring/test runs the same jar on the newest. No BOM is imported,
        since Maven would download it for every build of the checkout, the quick start included. -->
   <properties>
+    <!-- Applications bring these libraries. We compile against the lines of Boot 3.5, the oldest that we support. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring.version>6.2.19</spring.version>
-    <spring-cloud.version>4.3.0</spring-cloud.version>
+    <spring-cloud.version>4.3.3</spring-cloud.version>
     <spring-integration.version>6.5.10</spring-integration.version>
     <micrometer.version>1.15.12</micrometer.version>
-    <context-propagation.version>1.1.3</context-propagation.version>
-    <spring-security.version>6.5.5</spring-security.version>
+    <context-propagation.version>1.1.4</context-propagation.version>
+    <spring-security.version>6.5.11</spring-security.version>
     <snakeyaml.version>2.4</snakeyaml.version>
-    <h2.version>2.3.232</h2.version>
-    <awaitility.version>4.2.2</awaitility.version>
+
+    <h2.version>2.6.260</h2.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <test.forks>1</test.forks>
   </properties>
 

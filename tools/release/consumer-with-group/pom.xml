@@ -64,7 +64,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.1</version>
+        <version>3.6.4</version>
         <configuration>
           <executable>java</executable>
           <commandlineArgs>-cp %classpath demo.Members</commandlineArgs>
