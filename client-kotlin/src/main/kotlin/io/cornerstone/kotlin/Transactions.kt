@@ -1,7 +1,7 @@
 package io.cornerstone.kotlin
 
 import io.cornerstone.client.Registration
-import io.cornerstone.client.internal.stm.Nesting
+import io.cornerstone.client.internal.stm.StmAccess
 import io.cornerstone.client.stm.BlockingTransaction
 import io.cornerstone.client.stm.Stm
 import io.cornerstone.client.stm.Transaction
@@ -35,7 +35,7 @@ public fun <T> Stm.callBlocking(body: (BlockingTransaction) -> T): T = call<T, E
  * later one runs again.
  */
 public suspend fun <T> Stm.callSuspending(body: suspend CoroutineScope.(SuspendingTransaction) -> T): T {
-  val call = Nesting.call(this, currentCoroutineContext()[InBody]?.body)
+  val call = StmAccess.get().beginCall(this, currentCoroutineContext()[InBody]?.body)
   val dispatcher = currentCoroutineContext()[ContinuationInterceptor]
   // An unconfined body would occupy the client's callback executor.
   val isUnconfined = dispatcher == null || dispatcher === Dispatchers.Unconfined
@@ -44,10 +44,10 @@ public suspend fun <T> Stm.callSuspending(body: suspend CoroutineScope.(Suspendi
 
 private typealias Body<T> = suspend CoroutineScope.(SuspendingTransaction) -> T
 
-private suspend fun <T> Stm.runCall(call: Nesting.Call, body: Body<T>): T =
+private suspend fun <T> Stm.runCall(call: StmAccess.Call, body: Body<T>): T =
   if (call.joins()) runJoined(call, body) else runAlone(call, body)
 
-private suspend fun <T> runJoined(call: Nesting.Call, body: Body<T>): T {
+private suspend fun <T> runJoined(call: StmAccess.Call, body: Body<T>): T {
   while (true) {
     val open = call.beginInOuter()
     val outcome = runBody(open, body)
@@ -59,7 +59,7 @@ private suspend fun <T> runJoined(call: Nesting.Call, body: Body<T>): T {
   }
 }
 
-private suspend fun <T> Stm.runAlone(call: Nesting.Call, body: Body<T>): T {
+private suspend fun <T> Stm.runAlone(call: StmAccess.Call, body: Body<T>): T {
   // An attempt begins only after the previous one has ended, so one place is enough.
   val attempts = Channel<Pair<Transaction, CompletableFuture<Returned<T>>>>(1)
   val result = this.run<Returned<T>> { tx -> CompletableFuture<Returned<T>>().also { attempts.trySend(tx to it) } }
@@ -78,12 +78,12 @@ private suspend fun <T> Stm.runAlone(call: Nesting.Call, body: Body<T>): T {
   }
 }
 
-private suspend fun <T> runBody(open: Nesting.Body, body: Body<T>): Result<Returned<T>> =
+private suspend fun <T> runBody(open: StmAccess.Body, body: Body<T>): Result<Returned<T>> =
   runCatching { withContext(InBody(open)) { Returned(body(SuspendingTransaction(open.transaction()))) } }
     .also { open.end() }
 
 /** Marks the coroutines of a body, and each thread while it runs one of them. */
-private class InBody(val body: Nesting.Body) : ThreadContextElement<Registration> {
+private class InBody(val body: StmAccess.Body) : ThreadContextElement<Registration> {
   companion object Key : CoroutineContext.Key<InBody>
 
   override val key: CoroutineContext.Key<InBody> get() = Key

@@ -2,7 +2,7 @@ package io.cornerstone.client.stm;
 
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.client.internal.stm.Nesting;
+import io.cornerstone.client.internal.stm.StmAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *       writes once for each outer attempt.
  * </ul>
  */
-final class CallPosition implements Nesting.Call {
+final class CallPosition implements StmAccess.Call {
   private final Terms terms;
   private final int attemptsMax;
   private final @Nullable OpenBody outer;

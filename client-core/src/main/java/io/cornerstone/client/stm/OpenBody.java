@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.internal.stm.BodyStages;
 import io.cornerstone.client.internal.stm.Mailbox;
-import io.cornerstone.client.internal.stm.Nesting;
+import io.cornerstone.client.internal.stm.StmAccess;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.WaiterFuture;
 import java.util.LinkedHashMap;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>It has a {@link WriteBuffer} of its own in each transaction around it, also in those of other
  * clients. So if this body fails or runs again, the writes of all calls inside it are dropped.
  */
-final class OpenBody implements Nesting.Body {
+final class OpenBody implements StmAccess.Body {
   /** These types run callbacks on a thread that may be in the middle of a body. */
   private static final List<Class<?>> DISPATCHERS =
       List.of(Environment.class, Mailbox.class, WaiterFuture.class);

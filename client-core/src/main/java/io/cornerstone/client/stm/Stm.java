@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Keyspace;
-import io.cornerstone.client.internal.stm.Nesting;
+import io.cornerstone.client.internal.stm.StmAccess;
 import io.cornerstone.client.txn.Guard;
 import io.cornerstone.internal.environment.Environment;
 import java.util.ArrayList;
@@ -44,7 +44,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Stm {
   static {
-    Nesting.setAccessor(Stm::positionIn);
+    StmAccess.register(
+        new StmAccess() {
+          @Override
+          public Call beginCall(Stm stm, @Nullable Body outer) {
+            return stm.positionIn(outer);
+          }
+        });
   }
 
   private final Keyspace keyspace;
@@ -200,7 +206,7 @@ public final class Stm {
     return new TransactionRun<>(terms(), options, backoff);
   }
 
-  private CallPosition positionIn(Nesting.@Nullable Body outer) {
+  private CallPosition positionIn(StmAccess.@Nullable Body outer) {
     OpenBody around = outer == null ? OpenBody.ofCaller() : (OpenBody) outer;
     return new CallPosition(terms(), options.attemptsMax(), around);
   }

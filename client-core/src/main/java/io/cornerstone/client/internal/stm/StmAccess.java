@@ -5,12 +5,15 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.stm.Stm;
 import io.cornerstone.client.stm.Transaction;
-import java.util.function.BiFunction;
+import java.lang.invoke.MethodHandles;
 import org.jspecify.annotations.Nullable;
 
-/** Lets the suspending calls of the Kotlin module nest by the rules of {@link Stm#call}. */
-public final class Nesting {
-  private static volatile @Nullable BiFunction<Stm, @Nullable Body, Call> accessor;
+/**
+ * Lets the suspending calls of the Kotlin module nest by the rules of {@link Stm#call}. {@link Stm}
+ * registers the implementation when it is initialized.
+ */
+public abstract class StmAccess {
+  private static volatile @Nullable StmAccess instance;
 
   /** One call, and its place among the bodies around it. */
   public interface Call {
@@ -49,17 +52,25 @@ public final class Nesting {
     boolean merge();
   }
 
-  private Nesting() {}
+  /** Called once, by {@link Stm}. */
+  public static void register(StmAccess access) {
+    instance = access;
+  }
 
-  /** Called once, by {@link Stm}, whose API does not show this class. */
-  public static void setAccessor(BiFunction<Stm, @Nullable Body, Call> function) {
-    accessor = function;
+  /** Returns the implementation, also if {@link Stm} has not been used yet. */
+  public static StmAccess get() {
+    if (instance == null) {
+      try {
+        MethodHandles.lookup().ensureInitialized(Stm.class);
+      } catch (IllegalAccessException e) {
+        throw new LinkageError("Stm is not public", e);
+      }
+    }
+    return requireNonNull(instance);
   }
 
   /**
    * Begins a call inside a body; for null, inside the body that the calling thread runs, if any.
    */
-  public static Call call(Stm stm, @Nullable Body outer) {
-    return requireNonNull(accessor).apply(stm, outer);
-  }
+  public abstract Call beginCall(Stm stm, @Nullable Body outer);
 }
