@@ -143,7 +143,7 @@ final class DeadlockCheck implements Registration {
             .withSort(GetOptions.SortTarget.CREATE_REVISION, GetOptions.SortOrder.ASCENDING)
             .withLimit(WAITERS_READ_MAX);
     List<Op> reads =
-        positions.stream().<Op>map(queue -> Op.get(queue.rule().rivals(), newer)).toList();
+        positions.stream().<Op>map(position -> Op.get(position.queue().rivals(), newer)).toList();
     whenRead(session.client().txn().then(reads).commit(), this::onWaiters);
   }
 
@@ -156,7 +156,7 @@ final class DeadlockCheck implements Registration {
     boolean hasUnread = false;
     for (int i = 0; i < positions.size(); i++) {
       if (positions.get(i).hasRoom()) {
-        read.get(i).kvs().stream().filter(positions.get(i).rule()::isRival).forEach(waiters::add);
+        read.get(i).kvs().stream().filter(positions.get(i).queue()::isRival).forEach(waiters::add);
         hasUnread |= read.get(i).more();
       } else {
         blockedQueues.add(read.get(i));
@@ -193,7 +193,7 @@ final class DeadlockCheck implements Registration {
   private List<String> names(Predicate<QueuePosition> filter) {
     return positions.stream()
         .filter(filter)
-        .map(queue -> queue.rule().subject().orElseThrow().name())
+        .map(position -> position.queue().subject().orElseThrow().name())
         .toList();
   }
 

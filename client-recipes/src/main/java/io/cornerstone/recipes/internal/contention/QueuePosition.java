@@ -124,7 +124,7 @@ final class QueuePosition {
     take(rule.startOver());
   }
 
-  QueueRule rule() {
+  QueueRule queue() {
     return queue;
   }
 
