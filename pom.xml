@@ -85,7 +85,8 @@
     <!-- The newest version that runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
     <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
-    <nullaway.version>0.14.4</nullaway.version>
+    <!-- Newer versions need an option of javac that JDK 17.0.15 lacks. -->
+    <nullaway.version>0.12.10</nullaway.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <testcontainers.version>2.0.5</testcontainers.version>

@@ -23,8 +23,8 @@ public final class LibraryCheck {
 
   private static final int GRPC_MINOR_SUPPORTED = 63;
 
-  /** jetcd 0.8.7 brings grpc-netty 1.82, which works beside grpc-core 1.85. */
-  private static final int TRANSPORT_LAG_MAX = 3;
+  /** jetcd 0.8.7 brings grpc-netty 1.82, which works beside grpc-core 1.86. */
+  private static final int TRANSPORT_LAG_MAX = 4;
 
   private final Function<String, Optional<String>> classUrls;
 

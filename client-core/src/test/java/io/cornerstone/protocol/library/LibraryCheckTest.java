@@ -92,7 +92,7 @@ class LibraryCheckTest {
 
   @Test
   void warnsOfTheOldTransportOfAnotherLibrary() {
-    grpc(IN_REPOSITORY, "1.85.1", "1.85.1", "1.85.1");
+    grpc(IN_REPOSITORY, "1.86.0", "1.86.0", "1.86.0");
     classes.put("io.grpc.netty.NettyChannelBuilder", IN_REPOSITORY.formatted("grpc-netty-1.82.0"));
     assertThat(check.findWarning()).isEmpty();
     classes.put("io.grpc.netty.NettyChannelBuilder", IN_REPOSITORY.formatted("grpc-netty-1.81.0"));
@@ -100,12 +100,12 @@ class LibraryCheckTest {
     classes.put("io.grpc.netty.NettyChannelBuilder", IN_REPOSITORY.formatted("grpc-netty-1.60.0"));
     assertThat(check.findProblem()).isEmpty();
     assertThat(check.findWarning().orElseThrow())
-        .contains("grpc-netty 1.60.0 beside grpc-core 1.85.1", "grpc-bom:1.63.0");
+        .contains("grpc-netty 1.60.0 beside grpc-core 1.86.0", "grpc-bom:1.63.0");
   }
 
   @Test
   void offersTheStandaloneKitFirstToUsersOfTheKit() {
-    grpc(IN_REPOSITORY, "1.85.1", "1.85.1", "1.47.0");
+    grpc(IN_REPOSITORY, "1.86.0", "1.86.0", "1.47.0");
     classes.put("io.grpc.netty.NettyChannelBuilder", IN_REPOSITORY.formatted("grpc-netty-1.47.0"));
     assertThat(check.findProblem().orElseThrow()).doesNotContain("standalone");
 
