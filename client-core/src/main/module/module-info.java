@@ -54,15 +54,12 @@ module io.cornerstone.client {
       io.cornerstone.spring,
       io.cornerstone.testkit;
   exports io.cornerstone.internal.text to
-      io.cornerstone.kotlin,
       io.cornerstone.recipes,
       io.cornerstone.server,
       io.cornerstone.spring,
       io.cornerstone.testkit;
   exports io.cornerstone.internal.tls to
-      io.cornerstone.server,
-      io.cornerstone.spring,
-      io.cornerstone.testkit;
+      io.cornerstone.server;
   exports io.cornerstone.protocol;
   exports io.cornerstone.protocol.batch to
       io.cornerstone.server,

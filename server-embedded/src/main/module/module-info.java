@@ -29,10 +29,12 @@ module io.cornerstone.server {
   exports io.cornerstone.server.backup to
       io.cornerstone.testkit;
   exports io.cornerstone.server.boot to
+      io.cornerstone.spring,
       io.cornerstone.testkit;
   exports io.cornerstone.server.datadir to
       io.cornerstone.testkit;
   exports io.cornerstone.server.env to
+      io.cornerstone.spring,
       io.cornerstone.testkit;
   exports io.cornerstone.server.member to
       io.cornerstone.testkit;
