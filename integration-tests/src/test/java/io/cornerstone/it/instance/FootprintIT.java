@@ -48,7 +48,7 @@ final class FootprintIT {
       Pattern.compile(
           String.join(
               "|",
-              "protocol\\.(Auth|Lock|Election|Health)Grpc$",
+              "protocol\\.wire\\.(Auth|Lock|Election|Health)Grpc$",
               "\\.(Gateway|HealthRoutes|GrpcAuth|JvmGauges|RecorderEvents.*)$",
               "RecipeRecorder\\$",
               "protobuf\\.(DescriptorProtos|TextFormat|util\\.)",
