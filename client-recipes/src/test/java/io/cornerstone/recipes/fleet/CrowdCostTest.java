@@ -12,6 +12,7 @@ import io.cornerstone.recipes.CoordinatedService;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.SimulatedEtcd;
 import io.cornerstone.recipes.discovery.Service;
+import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.Traffic.Counts;
 import java.time.Duration;
@@ -22,6 +23,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the cost for each participant if 20 or 200 of them, on ten clients, come at once. */
 class CrowdCostTest {
@@ -50,6 +53,29 @@ class CrowdCostTest {
               CoordinatedAccess side = index % 10 == 0 ? lock.write() : lock.read();
               side.run(WAIT, hold -> {});
             });
+  }
+
+  /** A member enters, reads the mark, confirms its key, leaves, and looks for stragglers. */
+  @ParameterizedTest
+  @ValueSource(ints = {20, 200})
+  void aRoundOfADoubleBarrierCostsEachMemberFiveRequestsAndOneWatcher(int size) {
+    Use round = (own, index) -> own.doubleBarrier("step", size).run(WAIT, () -> {});
+
+    Counts each =
+        count(
+                size,
+                (fleet, crowd) -> {
+                  RareDelays.switchOff(fleet.world); // A slow member would be a straggler.
+                  runAll(fleet, crowd, round); // The first round also checks the name.
+                  fleet.advance(300);
+                  var unused = fleet.traffic.take();
+                  return inRounds(1, name -> round).run(fleet, crowd);
+                })
+            .per(size);
+
+    assertThat(each.requests()).isBetween(4.5, 5.5);
+    assertThat(each.watchRequests()).isBetween(1.0, 2.0);
+    assertThat(each.events()).isBetween(1.0, 2.0);
   }
 
   @Test
