@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.recipes.CoordinatedDoubleBarrier;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.testkit.simulation.RareDelays;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,27 @@ class CoordinatedDoubleBarrierSimulationTest {
 
   private static Throwable failureOf(Pair pair, CompletableFuture<?> call) {
     return pair.world.await(call.handle((done, thrown) -> thrown));
+  }
+
+  /** Bert's key ends with his session, so he deletes no mark. */
+  @ParameterizedTest
+  @ValueSource(ints = {50, 190, 250, 800, 5_000})
+  void theOthersLeaveSoonAfterTheLastMemberHasDied(int afterMillis) {
+    simulate(
+        pair -> {
+          RareDelays.switchOff(pair.world);
+          var unused = bertWorks(pair);
+          CoordinatedDoubleBarrier step = pair.anna.doubleBarrier("step", 2);
+          step.enter(WAIT);
+          var left = onThread(pair.anna, () -> step.leave(WAIT));
+          pair.world.advance(Duration.ofMillis(afterMillis));
+          assertThat(left).isNotDone();
+
+          pair.endSessionOf(pair.bert);
+          pair.world.advance(Duration.ofMillis(400));
+
+          assertThat(left).isCompleted();
+        });
   }
 
   @Test

@@ -29,7 +29,7 @@ class UnfinishedRoundsMutationTest extends PlantedBugs {
                 "rounds: an entry pauses for a second",
                 STRAGGLERS,
                 "Duration.ofMillis(50)",
-                "PAUSE"),
+                "Duration.ofSeconds(1)"),
             new Mutation(
                 "rounds: only the next entry forgets a round",
                 ROUNDS,

@@ -22,14 +22,12 @@ import org.jspecify.annotations.Nullable;
  * Waits until all members of a round of a double barrier have left, without reading them all.
  *
  * <p>The last member that leaves deletes the mark of the round, which wakes the others. A member
- * that dies cannot do that, so each waiter also follows one remaining member. The waiter pauses
- * before it finds the first one, and again when that is gone: most departures then cost it nothing.
+ * that dies cannot do that, so each waiter also finds one remaining member, and follows it until it
+ * is gone. The waiter pauses before it follows a member, so most departures cost it nothing, and
+ * members that leave together need no further watcher.
  */
 public final class Stragglers {
-  private static final Duration PAUSE = Duration.ofSeconds(1);
-
-  /** A round whose members leave together is over before this pause, and needs no watcher. */
-  private static final Duration PAUSE_FIRST = Duration.ofMillis(200);
+  private static final Duration PAUSE = Duration.ofMillis(200);
 
   /** An entry may have only a second, and a straggler that does not wait deletes no mark. */
   private static final Duration PAUSE_BEFORE_ENTRY = Duration.ofMillis(50);
@@ -45,7 +43,6 @@ public final class Stragglers {
   private @Nullable CompletableFuture<?> markChange;
   private @Nullable CompletableFuture<Void> departure;
   private boolean hasMarkChanged;
-  private boolean isFirstPauseDue;
   private long markedAt; // Members that entered after this revision belong to the next round.
 
   private Stragglers(Client client, Bytes prefix, Duration pause) {
@@ -67,7 +64,6 @@ public final class Stragglers {
     Stragglers stragglers = new Stragglers(client, prefix, PAUSE);
     stragglers.serial.execute(
         () -> {
-          stragglers.isFirstPauseDue = true;
           stragglers.start(markedAt);
           stragglers.findAfter(nextMark);
         });
@@ -133,24 +129,21 @@ public final class Stragglers {
       find(limit * 8);
     } else if (member == null) {
       serial.deliver(() -> gone.complete(null));
-    } else if (isFirstPauseDue) {
-      isFirstPauseDue = false;
-      serial.schedule(PAUSE_FIRST, () -> find(PAGE_FIRST));
     } else if (!gone.isDone()) {
-      follow(member);
+      serial.schedule(hasMarkChanged ? Duration.ZERO : pause, () -> follow(member));
+      if (markChange == null) {
+        findAfter(changeOf(mark, markedAt));
+      }
     }
   }
 
   private void follow(KeyValue member) {
+    if (gone.isDone()) {
+      return;
+    }
     cancel(departure);
     departure = changeOf(member.key(), member.modRevision());
-    serial.whenDone(
-        departure,
-        done -> serial.schedule(hasMarkChanged ? Duration.ZERO : pause, () -> find(PAGE_FIRST)),
-        this::fail);
-    if (markChange == null) {
-      findAfter(changeOf(mark, markedAt));
-    }
+    serial.whenDone(departure, done -> find(PAGE_FIRST), this::fail);
   }
 
   private void findAfter(CompletableFuture<?> changeOfMark) {
