@@ -12,6 +12,7 @@ import io.cornerstone.recipes.CoordinatedService;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.SimulatedEtcd;
 import io.cornerstone.recipes.discovery.Service;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.Traffic.Counts;
@@ -76,6 +77,26 @@ class CrowdCostTest {
     assertThat(each.requests()).isBetween(4.5, 5.5);
     assertThat(each.watchRequests()).isBetween(1.0, 2.0);
     assertThat(each.events()).isBetween(1.0, 2.0);
+  }
+
+  /** The waiters follow the youngest member, so this is the worst order. */
+  @Test
+  void aMemberOfADoubleBarrierLooksForStragglersAboutOnceASecond() {
+    int size = 40;
+    Use round =
+        (own, index) -> {
+          sleep(own, 50L * index);
+          own.doubleBarrier("step", size).run(WAIT, () -> sleep(own, 250L * (size - index)));
+        };
+
+    Counts each = count(size, inRounds(1, name -> round)).per(size);
+
+    // A member waits five seconds on average. Each look is two requests, and the round has six.
+    assertThat(each.requests()).isBetween(10.0, 20.0);
+  }
+
+  private static void sleep(Coordinator own, long millis) throws InterruptedException {
+    Deadline.after(Duration.ofMillis(millis), own.client()).await(new CompletableFuture<>());
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.internal.barrier;
 
+import com.google.common.collect.Comparators;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
@@ -23,11 +24,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The last member that leaves deletes the mark of the round, which wakes the others. A member
  * that dies cannot do that, so each waiter also finds one remaining member, and follows it until it
- * is gone. The waiter pauses before it follows a member, so most departures cost it nothing, and
- * members that leave together need no further watcher.
+ * is gone. It pauses before it follows a member, so members that leave together need no further
+ * watcher. Each pause is twice as long as the last, up to a limit, which bounds the requests if the
+ * members leave one after the other.
  */
 public final class Stragglers {
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Duration PAUSE_FIRST = Duration.ofMillis(200);
+  private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
 
   /** An entry may have only a second, and a straggler that does not wait deletes no mark. */
   private static final Duration PAUSE_BEFORE_ENTRY = Duration.ofMillis(50);
@@ -37,19 +40,21 @@ public final class Stragglers {
   private final Client client;
   private final Bytes prefix;
   private final Bytes mark;
-  private final Duration pause;
+  private final Duration pauseMax;
   private final SerialExecutor serial;
   private final CompletableFuture<Void> gone = new ParkingFuture<>();
   private @Nullable CompletableFuture<?> markChange;
   private @Nullable CompletableFuture<Void> departure;
+  private Duration pause;
   private boolean hasMarkChanged;
   private long markedAt; // Members that entered after this revision belong to the next round.
 
-  private Stragglers(Client client, Bytes prefix, Duration pause) {
+  private Stragglers(Client client, Bytes prefix, Duration pause, Duration pauseMax) {
     this.client = client;
     this.prefix = prefix;
     this.mark = prefix.concat(Bytes.of(KeyParts.COMPLETE));
     this.pause = pause;
+    this.pauseMax = pauseMax;
     this.serial = new SerialExecutor(Environment.of(client));
   }
 
@@ -61,7 +66,7 @@ public final class Stragglers {
    */
   static CompletableFuture<Void> of(
       Client client, Bytes prefix, long markedAt, CompletableFuture<?> nextMark) {
-    Stragglers stragglers = new Stragglers(client, prefix, PAUSE);
+    Stragglers stragglers = new Stragglers(client, prefix, PAUSE_FIRST, PAUSE_MAX);
     stragglers.serial.execute(
         () -> {
           stragglers.start(markedAt);
@@ -75,7 +80,8 @@ public final class Stragglers {
    * another way ends the wait.
    */
   public static CompletableFuture<Void> ofEarlierRound(Client client, String name, long markedAt) {
-    Stragglers stragglers = new Stragglers(client, Bytes.of(name + "/"), PAUSE_BEFORE_ENTRY);
+    Stragglers stragglers =
+        new Stragglers(client, Bytes.of(name + "/"), PAUSE_BEFORE_ENTRY, PAUSE_BEFORE_ENTRY);
     stragglers.startWithinStoredMark(markedAt);
     return stragglers.gone;
   }
@@ -131,6 +137,7 @@ public final class Stragglers {
       serial.deliver(() -> gone.complete(null));
     } else if (!gone.isDone()) {
       serial.schedule(hasMarkChanged ? Duration.ZERO : pause, () -> follow(member));
+      pause = Comparators.min(pause.multipliedBy(2), pauseMax);
       if (markChange == null) {
         findAfter(changeOf(mark, markedAt));
       }
