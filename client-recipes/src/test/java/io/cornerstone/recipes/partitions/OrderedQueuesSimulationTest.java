@@ -5,6 +5,7 @@ import static io.cornerstone.testkit.simulation.SimulatedFault.ISOLATION;
 import static io.cornerstone.testkit.simulation.SimulatedFault.LOST_CONNECTIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
@@ -149,6 +150,43 @@ class OrderedQueuesSimulationTest {
           }
           members.get(0).close();
           world.advance(Duration.ofSeconds(10));
+          assertThat(handled).containsExactly("anna: of anna", "bert: of anna", "bert: of bert");
+        });
+  }
+
+  /** The session of the first consumer lives on, and so its item stays taken. */
+  @Test
+  void theSuccessorAlsoWaitsIfTheHoldWasDeletedFromOutside() {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          List<String> handled = new ArrayList<>();
+          List<Bytes> holds = new ArrayList<>();
+          for (String name : List.of("anna", "bert")) {
+            App app = new App(world, cluster, name);
+            CoordinatedQueue<String> queue = app.coordinator.queue("q", Codec.UTF8, OPTIONS);
+            queue.put("of " + name);
+            CoordinatedQueue.Handler<String> slow =
+                item -> {
+                  handled.add(name + ": " + item);
+                  app.sleepUninterruptibly(name.equals("anna") ? 20_000 : 0);
+                };
+            app.coordinator.lead(
+                "q-consumer",
+                hold -> {
+                  holds.add(hold.key());
+                  queue.handleInOrder(slow);
+                });
+            world.await("the first item", () -> !handled.isEmpty());
+          }
+
+          world.await(cluster.newClient().kv().delete(holds.get(0)));
+          world.await("the successor", () -> holds.size() == 2);
+          world.advance(Duration.ofSeconds(5));
+          assertThat(handled).containsExactly("anna: of anna");
+
+          world.await("all items", () -> handled.contains("bert: of bert"));
           assertThat(handled).containsExactly("anna: of anna", "bert: of anna", "bert: of bert");
         });
   }

@@ -2,15 +2,25 @@ package io.cornerstone.recipes.partitions;
 
 import static io.cornerstone.recipes.partitions.Fleet.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.Bytes;
+import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.protocol.StatusCode;
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
+import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.PartitionHold;
+import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.internal.layout.PartitionKeys;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.testkit.simulation.RareDelays;
+import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.List;
@@ -142,6 +152,35 @@ class RebalancingSimulationTest {
           fleet.awaitEven(12);
           assertThat(fleet.savedCheckpoints()).isEqualTo(savedBefore + 4);
           assertThat(fleet.refusedWrites).isZero();
+        });
+  }
+
+  @Test
+  void aCheckpointThatArrivesAfterTheEndOfItsSessionIsRefused() {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          Client admin = cluster.newClient();
+          TappedClient tap = new TappedClient(cluster.newClient());
+          Coordinator owner = Coordinator.of(tap.client());
+          CompletableFuture<PartitionHold> assigned = new CompletableFuture<>();
+          owner.partitions(
+              NAME,
+              1,
+              (partition, hold) -> {
+                assigned.complete(hold);
+                Deadline.never(admin).await(new CompletableFuture<>());
+              });
+          PartitionHold hold = world.await(assigned);
+          world.advance(SECOND);
+          LeaseId lease = owner.sessions().current().orElseThrow().leaseId();
+          tap.beforeNext("commit", () -> world.await(admin.leases().revoke(lease)));
+
+          assertThatThrownBy(() -> hold.saveCheckpoint(Bytes.of("late")))
+              .isInstanceOf(HoldLostException.class);
+
+          assertThat(world.await(admin.kv().get(KEYS.checkpointKey(1, 0))).kvs()).isEmpty();
         });
   }
 

@@ -133,6 +133,24 @@ class UnfinishedRoundsSimulationTest {
         });
   }
 
+  /** No member deletes the mark, and an entry may have only a second. */
+  @Test
+  void anEntrySoonNoticesThatTheStragglerHasLostItsSession() {
+    Pair.run(
+        pair -> {
+          RareDelays.switchOff(pair.world);
+          var unused = leaveEarly(pair, pair.anna, pair.bert, EarlyEnd.TIMEOUT);
+          var anna = round(pair.anna, SECOND);
+          pair.world.advance(SECOND.dividedBy(10)); // Anna finds the straggler.
+
+          pair.endSessionOf(pair.bert);
+          var carl = round(Pair.coordinator(pair.cluster.newClient(), "carl"), WAIT);
+
+          pair.world.await(anna);
+          pair.world.await(carl);
+        });
+  }
+
   @Test
   void aStragglerThatWaitsInItsNextRoundIsNoStraggler() {
     Pair.run(
