@@ -35,7 +35,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
 
@@ -64,6 +64,7 @@
 
     <!-- Libraries -->
     <grpc.version>1.86.0</grpc.version>
+    <!-- The line that gRPC asks for. Its generated code also runs on the protobuf 4 of an application, but not the other way round. -->
     <protobuf.version>3.25.9</protobuf.version>
     <!-- We stay on the version that gRPC asks for. Its flavor for Android lacks methods, and must not replace the Guava of an application. -->
     <guava.version>33.7.2-jre</guava.version>
@@ -72,7 +73,7 @@
     <micrometer.version>1.15.0</micrometer.version>
     <micrometer-tracing.version>1.5.0</micrometer-tracing.version>
     <opentelemetry.version>1.50.0</opentelemetry.version>
-    <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <!-- Applications bring their own Jackson too, so we stay on the lines that Spring Boot 3.5 and 4.0 set. -->
     <jackson2.version>2.21.10</jackson2.version>
     <jackson3.version>3.1.10</jackson3.version>
@@ -82,20 +83,17 @@
     <jose4j.version>0.9.7</jose4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <!-- The newest version that runs on JDK 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
-    <!-- Newer versions need an option of javac that JDK 17.0.15 lacks. -->
-    <nullaway.version>0.12.10</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <docker-java.version>3.7.1</docker-java.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <archunit.version>1.5.1</archunit.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
-    <!-- The newest version that runs on JDK 17. -->
-    <checkstyle.version>12.3.1</checkstyle.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
 
     <!-- ErrorProne's warnings fail nothing, and take two fifths of its time. -Derrorprone.warnings= shows them. -->
     <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
@@ -103,26 +101,26 @@
     <errorprone.futures>ERROR</errorprone.futures>
     <errorprone.flags>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:CustomInitializerAnnotations=org.junit.jupiter.params.BeforeParameterizedClassInvocation -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir -Xep:MissingOverride:ERROR -Xep:GuardedBy:ERROR -Xep:UnusedVariable:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:FutureReturnValueIgnored:${errorprone.futures} -Xep:MissingSummary:OFF</errorprone.flags>
 
-    <!-- Plugins, each in the newest version that runs on Maven 3.8.7. -->
+    <!-- Plugins -->
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
     <maven-compiler-plugin.version>3.16.0</maven-compiler-plugin.version>
-    <maven-surefire-plugin.version>3.6.1</maven-surefire-plugin.version>
+    <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
     <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
-    <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
+    <maven-source-plugin.version>3.5.0</maven-source-plugin.version>
     <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
     <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
-    <moditect.version>1.2.2.Final</moditect.version>
+    <moditect.version>1.3.0</moditect.version>
     <maven-install-plugin.version>3.2.0</maven-install-plugin.version>
     <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
     <maven-site-plugin.version>3.22.0</maven-site-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
-    <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
+    <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
     <spotless-maven-plugin.version>3.12.0</spotless-maven-plugin.version>
-    <protobuf-maven-plugin.version>3.10.3</protobuf-maven-plugin.version>
-    <build-helper-maven-plugin.version>3.6.2</build-helper-maven-plugin.version>
-    <exec-maven-plugin.version>3.6.4</exec-maven-plugin.version>
+    <protobuf-maven-plugin.version>5.1.14</protobuf-maven-plugin.version>
+    <build-helper-maven-plugin.version>3.9.1</build-helper-maven-plugin.version>
+    <exec-maven-plugin.version>3.8.1</exec-maven-plugin.version>
   </properties>
 
   <dependencyManagement>
@@ -348,15 +346,15 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>${protobuf-maven-plugin.version}</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
-            <binaryMavenPlugins>
-              <binaryMavenPlugin>
+            <protoc>${protobuf.version}</protoc>
+            <plugins>
+              <plugin kind="binary-maven">
                 <groupId>io.grpc</groupId>
                 <artifactId>protoc-gen-grpc-java</artifactId>
                 <version>${grpc.version}</version>
                 <options>@generated=omit</options>
-              </binaryMavenPlugin>
-            </binaryMavenPlugins>
+              </plugin>
+            </plugins>
           </configuration>
           <executions>
             <execution>
@@ -522,7 +520,6 @@
             <configuration>
               <compilerArgs combine.children="append">
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne ${errorprone.warnings} ${errorprone.flags}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
@@ -556,10 +553,10 @@
                 <configuration>
                   <rules>
                     <requireMavenVersion>
-                      <version>[3.8.7,)</version>
+                      <version>[3.10,)</version>
                     </requireMavenVersion>
                     <requireJavaVersion>
-                      <version>[17,)</version>
+                      <version>[25,)</version>
                     </requireJavaVersion>
                     <requireUpperBoundDeps/>
                     <banDuplicatePomDependencyVersions/>

@@ -14,12 +14,11 @@
   <description>Extensions of the recipes for Kotlin, locks for coroutines, and suspend methods for the Spring Boot starter.</description>
 
   <properties>
-    <!-- The oldest versions that are served, those of Boot 3.5; consumer/test runs the same jar on the newest. -->
-    <kotlin.version>1.9.25</kotlin.version>
+    <!-- Applications bring these: the first Kotlin for Java 25, and the libraries of Boot 3.5. consumer/test runs the same jar on the newest. -->
+    <kotlin.version>2.3.21</kotlin.version>
     <kotlin-coroutines.version>1.8.1</kotlin-coroutines.version>
     <reactor.version>3.7.19</reactor.version>
-    <!-- A compiler that can still write Kotlin 1.9, and that also runs on JDK 25. -->
-    <kotlin-maven-plugin.version>2.2.21</kotlin-maven-plugin.version>
+    <kotlin-maven-plugin.version>2.5.0</kotlin-maven-plugin.version>
     <ktlint.version>1.8.0</ktlint.version>
     <dokka.version>2.2.0</dokka.version>
     <kotlin.main.phase>compile</kotlin.main.phase>
@@ -87,13 +86,12 @@
         <artifactId>kotlin-maven-plugin</artifactId>
         <version>${kotlin-maven-plugin.version}</version>
         <configuration>
-          <languageVersion>1.9</languageVersion>
-          <apiVersion>1.9</apiVersion>
+          <languageVersion>2.3</languageVersion>
+          <apiVersion>2.3</apiVersion>
           <jvmTarget>${maven.compiler.release}</jvmTarget>
           <!-- No daemon that outlives the build. -->
           <useDaemon>false</useDaemon>
           <args>
-            <arg>-Xsuppress-version-warnings</arg>
             <arg>-Xjdk-release=${maven.compiler.release}</arg>
           </args>
         </configuration>

@@ -242,21 +242,6 @@
   </dependencies>
 
   <build>
-    <pluginManagement>
-      <plugins>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-javadoc-plugin</artifactId>
-          <version>${maven-javadoc-plugin.version}</version>
-          <configuration>
-            <!-- It has no public member, and the javadoc of JDK 17 crashes on its annotation, which names a hidden record. -->
-            <sourceFileExcludes>
-              <sourceFileExclude>io/cornerstone/spring/CornerstoneAutoConfiguration.java</sourceFileExclude>
-            </sourceFileExcludes>
-          </configuration>
-        </plugin>
-      </plugins>
-    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
