@@ -110,9 +110,7 @@ final class Rehearsal {
           .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
           .status(StatusRequest.getDefaultInstance());
       seen.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-      if (SharedArchive.HAS_PROFILES) {
-        repeatCalls(KVGrpc.newFutureStub(channel));
-      }
+      repeatCalls(KVGrpc.newFutureStub(channel));
     } finally {
       channel.shutdownNow();
     }

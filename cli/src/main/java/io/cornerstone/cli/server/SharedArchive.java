@@ -31,17 +31,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The class-data archive, which shortens later starts (class-data sharing). If there is none, the
- * launcher passes the path at which to create it, and a {@link Rehearsal} in a child process does
- * so. A lock file lets only one of several processes create it. The archive is written under a
- * temporary name, so that no process opens a partial one. Failure to create it is not an error.
+ * The class-data archive, which shortens later starts. It is an ahead-of-time cache of the JVM, so
+ * it also contains profiles for the compiler. If there is none, the launcher passes the path at
+ * which to create it, and a {@link Rehearsal} in a child process does so. A lock file lets only one
+ * of several processes create it. The archive is written under a temporary name, so that no process
+ * opens a partial one. Failure to create it is not an error.
  */
 final class SharedArchive {
-  /**
-   * Whether this JVM writes an ahead-of-time cache, which also contains profiles for its compiler.
-   */
-  static final boolean HAS_PROFILES = Runtime.version().feature() >= 25;
-
   private static final Log log = Log.of(SharedArchive.class);
   private static final String KEY = "cornerstone.archive";
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -54,7 +50,7 @@ final class SharedArchive {
   /**
    * The memory limit that leaves room for the rehearsal beside a process that only waits for it.
    */
-  private static final long PREPARE_BYTES_MIN = HAS_PROFILES ? 1L << 30 : 512L << 20;
+  private static final long PREPARE_BYTES_MIN = 1L << 30;
 
   /** The same beside a member, whose heap may grow meanwhile. */
   private static final long BACKGROUND_BYTES_MIN = 1L << 30;
@@ -224,7 +220,7 @@ final class SharedArchive {
   private Process start(List<String> prefix) throws IOException {
     final List<String> command = new ArrayList<>(prefix);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add((HAS_PROFILES ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + unfinished);
+    command.add("-XX:AOTCacheOutput=" + unfinished);
     command.addAll(SMALL_JVM);
     command.add("-Xlog:disable");
     command.addAll(List.of("-jar", System.getProperty("java.class.path"), "rehearse"));

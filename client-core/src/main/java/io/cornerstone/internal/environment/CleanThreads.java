@@ -1,7 +1,6 @@
 package io.cornerstone.internal.environment;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import java.security.PrivilegedAction;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
@@ -23,19 +22,9 @@ public final class CleanThreads {
 
   /**
    * Returns a daemon thread that all applications in the JVM may share. It keeps no class loader of
-   * the caller in memory: not as its context, through its group, or through the protection domains
-   * of the caller's stack, which a thread inherits before Java 24.
+   * the caller in memory, neither as its context nor through its group.
    */
-  @SuppressWarnings("removal")
   static Thread createShared(String name, Runnable task) {
-    if (Runtime.version().feature() >= 24) {
-      return createInRootGroup(name, task);
-    }
-    PrivilegedAction<Thread> creation = () -> createInRootGroup(name, task);
-    return java.security.AccessController.doPrivileged(creation);
-  }
-
-  private static Thread createInRootGroup(String name, Runnable task) {
     ThreadGroup root = Thread.currentThread().getThreadGroup();
     while (root.getParent() != null) {
       root = root.getParent();

@@ -87,7 +87,7 @@ public interface Environment extends Executor {
 
   /** Whether a thread is a virtual one, whose interrupt closes the socket that it waits for. */
   default boolean isVirtual(Thread thread) {
-    return VirtualThreads.isVirtual(thread);
+    return thread.isVirtual();
   }
 
   /** Interrupts a thread, which ends its {@link #await}. */

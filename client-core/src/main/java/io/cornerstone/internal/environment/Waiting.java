@@ -1,14 +1,11 @@
 package io.cornerstone.internal.environment;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -177,10 +174,9 @@ public final class Waiting {
       done.countDown();
     }
 
-    /** On Java 17, a stopping pool spins until this is true. */
     @Override
     public boolean isReleasable() {
-      return done.getCount() == 0 || requireNonNull(ForkJoinTask.getPool()).isTerminating();
+      return done.getCount() == 0;
     }
 
     @Override

@@ -13,7 +13,7 @@ import org.slf4j.spi.LocationAwareLogger;
  * name can forge a line. Patterns are those of SLF4J: a failure is the last argument, and its stack
  * trace stays as it is. Thread-safe.
  */
-@NullUnmarked // Arguments may be null. On JDK 17, other modules cannot see that on varargs.
+@NullUnmarked // Arguments may be null.
 public final class Log {
   private final Logger logger;
   private final String boundary;

@@ -59,7 +59,7 @@ final class SocketBuffers extends PooledByteBufAllocator {
 
   @Override
   protected ByteBuf newDirectBuffer(int capacity, int capacityMax) {
-    // Without Unsafe, as on Java 25 by default, only a collection would free an unpooled buffer.
+    // Without Unsafe, which is the default, only a collection would free an unpooled buffer.
     return capacity <= POOLED_BYTES_MAX || !PlatformDependent.hasUnsafe()
         ? super.newDirectBuffer(capacity, capacityMax)
         : UnpooledByteBufAllocator.DEFAULT.directBuffer(capacity, capacityMax);

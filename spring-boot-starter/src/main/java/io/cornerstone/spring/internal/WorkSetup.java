@@ -39,28 +39,20 @@ public final class WorkSetup implements SmartInitializingSingleton {
 
   /** The factory of Spring lets its threads inherit thread-local values. */
   private static ThreadFactory virtualThreads() {
-    try {
-      Class<?> type = Class.forName("java.lang.Thread$Builder");
-      Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-      type.getMethod("inheritInheritableThreadLocals", boolean.class).invoke(builder, false);
-      ThreadFactory factory = (ThreadFactory) type.getMethod("factory").invoke(builder);
-      return task -> {
-        Thread thread = factory.newThread(task);
-        // Without inheritance, it would have the system's loader.
-        thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
-        return thread;
-      };
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this JDK has no virtual threads", e);
-    }
+    ThreadFactory factory = Thread.ofVirtual().inheritInheritableThreadLocals(false).factory();
+    return task -> {
+      Thread thread = factory.newThread(task);
+      // Without inheritance, it would have the system's loader.
+      thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
+      return thread;
+    };
   }
 
   /** As Boot decides it, in a class that has another package in each version. */
   private boolean hasVirtualThreads() {
-    return Runtime.version().feature() >= 21
-        && context
-            .getEnvironment()
-            .getProperty("spring.threads.virtual.enabled", Boolean.class, false);
+    return context
+        .getEnvironment()
+        .getProperty("spring.threads.virtual.enabled", Boolean.class, false);
   }
 
   @Override

@@ -3,7 +3,6 @@ package io.cornerstone.cli.ctl.run;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,10 +37,8 @@ final class ChildCommand {
    * @param variables variables to add to the environment
    */
   static ProcessBuilder of(List<String> command, Map<String, String> variables) {
-    // Java 17 encodes by the default charset, later versions by that of file names.
-    boolean isUtf8 =
-        Charset.defaultCharset().equals(UTF_8)
-            && "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
+    // The JVM encodes arguments and variables as it encodes file names.
+    boolean isUtf8 = "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
     boolean isAscii =
         (command.toString() + variables).chars().allMatch(character -> character < 0x80);
     if (isUtf8 || isAscii || File.separatorChar != '/') {

@@ -7,8 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The JDK's thread for the delays of {@link CompletableFuture}. It never ends, and keeps the
- * context class loader of the thread that starts it and, before Java 24, the class loaders of all
- * code on that thread's stack. The libraries use {@link
+ * context class loader of the thread that starts it. The libraries use {@link
  * io.cornerstone.internal.environment.TimerThread} instead, but the user can call {@code orTimeout}
  * on their futures. Started by that call, the thread would keep a closed application in memory.
  */

@@ -23,7 +23,7 @@ public final class BatchUnwrapper extends ChannelOutboundHandlerAdapter {
 
   @Override
   public void write(ChannelHandlerContext context, Object command, ChannelPromise promise) {
-    // Not the interface: on Java 17, such a check writes to memory that all event loops share.
+    // This runs for each write, and a check for a class is cheaper than one for its interface.
     if (command instanceof DefaultByteBufHolder frame) {
       final ByteBuf bytes = frame.content();
       if (!hasSeenMessage) {

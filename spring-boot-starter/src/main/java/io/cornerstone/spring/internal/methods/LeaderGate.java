@@ -24,9 +24,7 @@ import org.jspecify.annotations.Nullable;
  * gate open, and returns only after the last call, so the instance never resigns under one.
  */
 final class LeaderGate {
-  /** No monitor: the leader task waits here, and would pin a virtual thread before Java 24. */
   private final ReentrantLock lock = new ReentrantLock();
-
   private final Condition callEnded = lock.newCondition();
   private final Client client;
   private final LongSupplier nanos;
