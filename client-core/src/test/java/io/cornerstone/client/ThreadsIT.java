@@ -3,7 +3,6 @@ package io.cornerstone.client;
 import static io.cornerstone.client.LiveClientContract.await;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.client.fake.FakeEtcd;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.Timeout;
 /** The threads of a client, and its use on virtual threads. */
 @Timeout(60)
 class ThreadsIT {
-  private static final int VIRTUAL_THREADS_SINCE = 21;
   private static final int CALLS = 500;
 
   private final FakeWatchStore store = new FakeWatchStore();
@@ -96,9 +94,6 @@ class ThreadsIT {
    */
   @Test
   void doesNotPinVirtualThreads() throws Exception {
-    assumeTrue(
-        Runtime.version().feature() >= VIRTUAL_THREADS_SINCE,
-        "virtual threads are not supported here");
     Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
     server.onPut =
         (request, responses) -> {
@@ -113,7 +108,7 @@ class ThreadsIT {
         ClientConfig.DEFAULT
             .withEndpoints(List.of(server.endpoint()))
             .withCallTimeout(Duration.ofSeconds(30));
-    ExecutorService threads = virtualThreads();
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     try (Client client = Client.connect(config.withCallbackExecutor(threads))) {
       List<Future<?>> done = new ArrayList<>();
       for (int i = 0; i < CALLS; i++) {
@@ -130,12 +125,6 @@ class ThreadsIT {
   private static void putAndGet(Client client) {
     await(client.kv().put(Bytes.of("k"), Bytes.of("v")));
     await(client.kv().get(Bytes.of("k")));
-  }
-
-  /** By reflection, because the code is compiled for Java 17. */
-  private static ExecutorService virtualThreads() throws ReflectiveOperationException {
-    return (ExecutorService)
-        Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
   }
 
   private void use() {

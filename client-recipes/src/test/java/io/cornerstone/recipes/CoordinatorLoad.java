@@ -45,7 +45,7 @@ final class CoordinatorLoad {
     this.coordinator = coordinator;
   }
 
-  /** Takes an endpoint and, to run virtual threads, the file for their recording. */
+  /** Takes an endpoint, and the file for the recording of the virtual threads. */
   public static void main(String[] arguments) throws Exception {
     ClientConfig config =
         ClientConfig.DEFAULT.withEndpoints(List.of(arguments[0])).withCallTimeout(WAIT);
@@ -53,9 +53,7 @@ final class CoordinatorLoad {
         Coordinator.connect(config, CoordinatorOptions.DEFAULT.withSessionTtl(WAIT))) {
       CoordinatorLoad load = new CoordinatorLoad(coordinator);
       load.useManyNames();
-      if (arguments.length > 1) {
-        load.recordVirtualThreads(Path.of(arguments[1]));
-      }
+      load.recordVirtualThreads(Path.of(arguments[1]));
     }
   }
 
@@ -109,8 +107,7 @@ final class CoordinatorLoad {
   }
 
   private void recordVirtualThreads(Path file) throws Exception {
-    ExecutorService threads =
-        (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     try (Recording recording = new Recording()) {
       recording.enable(PINNED).withThreshold(Duration.ZERO).withStackTrace();
       recording.start();

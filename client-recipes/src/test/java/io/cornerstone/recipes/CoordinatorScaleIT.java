@@ -1,18 +1,14 @@
 package io.cornerstone.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.testkit.cluster.TestCluster;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,39 +17,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs {@link CoordinatorLoad} in a JVM of its own, whose heap no other test changes. That is a JDK
- * 25 or later if the build runs on one, JAVA_25_HOME names one, or one is installed beside the JDK
- * of the build.
- */
+/** Runs {@link CoordinatorLoad} in a JVM of its own, whose heap no other test changes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
 class CoordinatorScaleIT {
-  private static final Path OWN_JDK = Path.of(System.getProperty("java.home"));
-  private static final Pattern NEW_RELEASE = Pattern.compile("JAVA_VERSION=\"(2[5-9]|[3-9]\\d)");
-
   /** The JVM pins any code while it loads or initializes a class. */
   private static final Pattern CLASS_LOADING =
       Pattern.compile("<clinit>|loadClass|Waited for initialization");
 
-  private boolean hasNewJdk;
   private List<String> output = List.of();
   private List<RecordedEvent> pins = List.of();
 
   @BeforeAll
   void runChild(@TempDir Path directory) throws Exception {
-    Optional<Path> newJdk = newJdk();
-    hasNewJdk = newJdk.isPresent();
     Path log = directory.resolve("output");
     Path recording = directory.resolve("pins.jfr");
     try (TestCluster cluster = TestCluster.start(1)) {
       List<String> command = new ArrayList<>();
-      command.add(newJdk.orElse(OWN_JDK).resolve("bin").resolve("java").toString());
+      command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
       command.add("-XX:MarkSweepDeadRatio=0"); // Garbage must not count as used.
       command.addAll(List.of("-cp", System.getProperty("java.class.path")));
       command.addAll(List.of(CoordinatorLoad.class.getName(), cluster.endpoints().get(0)));
-      newJdk.ifPresent(jdk -> command.add(recording.toString()));
+      command.add(recording.toString());
       Process child =
           new ProcessBuilder(command)
               .redirectErrorStream(true)
@@ -67,12 +53,10 @@ class CoordinatorScaleIT {
         child.destroyForcibly();
       }
     }
-    if (hasNewJdk) {
-      pins =
-          RecordingFile.readAllEvents(recording).stream()
-              .filter(event -> event.getEventType().getName().equals(CoordinatorLoad.PINNED))
-              .toList();
-    }
+    pins =
+        RecordingFile.readAllEvents(recording).stream()
+            .filter(event -> event.getEventType().getName().equals(CoordinatorLoad.PINNED))
+            .toList();
   }
 
   @Test
@@ -82,7 +66,6 @@ class CoordinatorScaleIT {
 
   @Test
   void tenThousandVirtualThreadsAreNotPinned() {
-    assumeTrue(hasNewJdk, "needs JDK 25 or later");
     assertThat(output).contains("finished threads: " + CoordinatorLoad.THREADS);
     assertThat(pins.stream().map(CoordinatorScaleIT::describe))
         .anyMatch(pin -> pin.contains(CoordinatorLoad.Control.class.getName()))
@@ -94,21 +77,5 @@ class CoordinatorScaleIT {
         + pin.getStackTrace().getFrames().stream()
             .map(frame -> frame.getMethod().getType().getName() + "." + frame.getMethod().getName())
             .toList();
-  }
-
-  private static Optional<Path> newJdk() throws IOException {
-    String named = System.getenv().getOrDefault("JAVA_25_HOME", "");
-    if (!named.isEmpty()) {
-      return Optional.of(Path.of(named));
-    }
-    try (Stream<Path> beside = Files.list(OWN_JDK.resolve("..").toRealPath())) {
-      for (Path jdk : Stream.concat(Stream.of(OWN_JDK), beside.sorted()).toList()) {
-        Path release = jdk.resolve("release");
-        if (Files.isRegularFile(release) && NEW_RELEASE.matcher(Files.readString(release)).find()) {
-          return Optional.of(jdk);
-        }
-      }
-    }
-    return Optional.empty();
   }
 }

@@ -192,8 +192,7 @@ class AnnotatedWorkEndIT {
   }
 
   static Stream<Arguments> cells() {
-    Stream<Boolean> isVirtual =
-        Runtime.version().feature() >= 21 ? Stream.of(false, true) : Stream.of(false);
+    Stream<Boolean> isVirtual = Stream.of(false, true);
     List<Way> ways =
         Boolean.getBoolean("cornerstone.long")
             ? List.of(Way.values())

@@ -15,7 +15,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 
-/** On Java 17, this test needs three or more processors to find the fault. */
 class AsyncOnCommonPoolIT {
   @RegisterExtension static final SharedApplication APP = new SharedApplication(Work.class);
 

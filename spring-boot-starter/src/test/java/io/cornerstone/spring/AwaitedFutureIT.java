@@ -23,16 +23,7 @@ class AwaitedFutureIT {
     @UnderLock("lock")
     public CompletableFuture<Boolean> sharesItsThread(Executor pool) {
       Thread holder = Thread.currentThread();
-      // Java 17 runs tasks only of the future's default executor. With three cores or more, that
-      // is the common pool.
-      CompletableFuture<Boolean> future =
-          new CompletableFuture<>() {
-            @Override
-            public Executor defaultExecutor() {
-              return pool;
-            }
-          };
-      return future.completeAsync(() -> holder.equals(Thread.currentThread()));
+      return CompletableFuture.supplyAsync(() -> holder.equals(Thread.currentThread()), pool);
     }
   }
 

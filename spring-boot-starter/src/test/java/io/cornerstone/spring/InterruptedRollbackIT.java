@@ -14,8 +14,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
@@ -27,7 +25,6 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** An interrupt closes the socket that a virtual thread waits for. */
 @WithCluster
-@EnabledForJreRange(min = JRE.JAVA_21)
 @Timeout(120)
 class InterruptedRollbackIT {
   @EnableTransactionManagement

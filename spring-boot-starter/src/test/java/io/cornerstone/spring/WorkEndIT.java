@@ -25,7 +25,7 @@ import org.springframework.context.SmartLifecycle;
 @WithCluster
 @Timeout(120)
 class WorkEndIT {
-  private static final String VIRTUAL = "spring.threads.virtual.enabled=true"; // From Java 21 on.
+  private static final String VIRTUAL = "spring.threads.virtual.enabled=true";
   private static final String NEVER = "0 0 30 2 *";
 
   /** Its work throws when the test says so, as if its pool of connections had closed. */

@@ -138,7 +138,7 @@ class WorkSetupIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void threadsAreVirtualIfTheApplicationAndTheJdkAllowIt(boolean isEnabled, TestNamespace keys) {
+  void threadsAreVirtualIfTheApplicationEnablesThem(boolean isEnabled, TestNamespace keys) {
     Contexts.on(keys)
         .withPropertyValues("spring.threads.virtual.enabled=" + isEnabled)
         .withUserConfiguration(Mailer.class)
@@ -148,8 +148,7 @@ class WorkSetupIT {
                   context.getBean(Coordinator.class).queue("mails", Codec.UTF8).put("\"7\"");
               Thread thread = context.getBean(Mailer.class).thread.get(30, TimeUnit.SECONDS);
 
-              assertThat(thread.toString().startsWith("VirtualThread"))
-                  .isEqualTo(isEnabled && Runtime.version().feature() >= 21);
+              assertThat(thread.isVirtual()).isEqualTo(isEnabled);
               assertThat(id).as("the id of an item without a trace").matches(".*-p[0-9a-f]+");
             });
   }

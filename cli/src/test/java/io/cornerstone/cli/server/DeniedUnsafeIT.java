@@ -8,14 +8,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A JVM that denies the memory access which our version of protobuf needs (JEP 498). */
 @Timeout(120)
-@EnabledForJreRange(minVersion = 23)
 class DeniedUnsafeIT {
   private static final String DENY = "--sun-misc-unsafe-memory-access=deny";
 

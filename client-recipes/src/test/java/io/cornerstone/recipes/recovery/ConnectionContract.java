@@ -185,7 +185,7 @@ abstract class ConnectionContract {
             .redirectErrorStream(true)
             .start();
     try {
-      // From Java 24 on, the JVM names the libraries that use native code or Unsafe.
+      // The JVM names the libraries that use native code or Unsafe.
       return new String(process.getInputStream().readAllBytes(), UTF_8)
           .replaceAll("(?m)^WARNING: .*(called by|maintainers of).*", "");
     } finally {

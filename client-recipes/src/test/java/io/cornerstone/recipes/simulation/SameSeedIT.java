@@ -8,14 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A seed gives the same events in JVMs that differ in all that a machine or an IDE can change. */
 class SameSeedIT {
   private static final int LAST_SEED = Boolean.getBoolean("cornerstone.long") ? 10 : 2;
-  private static final Path OWN_JDK = Path.of(System.getProperty("java.home"));
+  private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
   @TempDir private Path folder;
 
@@ -24,7 +23,6 @@ class SameSeedIT {
   void anotherMachineGivesTheSameEvents() throws Exception {
     List<String> here =
         events(
-            OWN_JDK,
             "a",
             BusyWorld.class,
             "-Dcornerstone.seeds=1-" + LAST_SEED,
@@ -33,7 +31,6 @@ class SameSeedIT {
             "-Duser.timezone=UTC");
     List<String> there =
         events(
-            otherJdk(),
             "a-build-machine-with-a-long-name",
             BusyWorld.StartedByADevelopmentEnvironment.class,
             "-Dcornerstone.seeds=2-" + LAST_SEED,
@@ -54,15 +51,14 @@ class SameSeedIT {
     assertThat(there.size()).isEqualTo(expected.size());
   }
 
-  private List<String> events(Path jdk, String host, Class<?> main, String... options)
+  private List<String> events(String host, Class<?> main, String... options)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of(jdk.resolve("bin/java").toString()));
+    List<String> command = new ArrayList<>(List.of(JAVA.toString()));
     command.addAll(List.of(options));
     command.addAll(
         List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
-            "-Dfile.encoding=UTF-8",
             "-Dstdout.encoding=UTF-8",
             "-Dcornerstone.events",
             "-cp",
@@ -81,22 +77,5 @@ class SameSeedIT {
     }
     assertThat(process.exitValue()).as("the exit after %s", Files.readString(log)).isZero();
     return Files.readAllLines(events);
-  }
-
-  /** Returns a JDK 25 that is named or installed beside this one, or else this one. */
-  private static Path otherJdk() throws IOException {
-    String named = System.getenv().getOrDefault("JAVA_25_HOME", "");
-    if (!named.isEmpty()) {
-      return Path.of(named);
-    }
-    try (Stream<Path> beside = Files.list(OWN_JDK.resolve("..").toRealPath())) {
-      for (Path jdk : beside.sorted().toList()) {
-        Path release = jdk.resolve("release");
-        if (Files.isRegularFile(release) && Files.readString(release).contains("_VERSION=\"25")) {
-          return jdk;
-        }
-      }
-    }
-    return OWN_JDK;
   }
 }

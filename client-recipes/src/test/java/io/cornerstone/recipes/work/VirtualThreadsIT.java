@@ -24,25 +24,18 @@ import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Before Java 24, a virtual thread that blocks inside a monitor also blocks its carrier. */
+/** Work on virtual threads: its waits block no carrier, and its timeouts need none. */
 @WithCluster
 @Timeout(180)
-@EnabledForJreRange(minVersion = 21)
 class VirtualThreadsIT {
   private static final int TASKS = 24;
 
-  static ThreadFactory factory() throws ReflectiveOperationException {
-    Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-    return (ThreadFactory)
-        Class.forName("java.lang.Thread$Builder").getMethod("factory").invoke(builder);
-  }
-
-  private static Coordinator open(Client client) throws ReflectiveOperationException {
-    return Coordinator.of(client, CoordinatorOptions.DEFAULT.withThreadFactory(factory()));
+  private static Coordinator open(Client client) {
+    ThreadFactory threads = Thread.ofVirtual().factory();
+    return Coordinator.of(client, CoordinatorOptions.DEFAULT.withThreadFactory(threads));
   }
 
   @Test
@@ -74,7 +67,7 @@ class VirtualThreadsIT {
             });
     Executable work =
         () -> {
-          factory().newThread(wait).start();
+          Thread.startVirtualThread(wait);
           wait.get();
         };
 
@@ -110,8 +103,8 @@ class VirtualThreadsIT {
   }
 
   /**
-   * The JVM itself pins a thread that waits for a class to be loaded or initialized. From Java 24
-   * on, no other wait for a monitor pins. The lock of an initialization is an array of ints.
+   * The JVM itself pins a thread that waits for a class to be loaded or initialized. No other wait
+   * for a monitor pins. The lock of an initialization is an array of ints.
    */
   private static boolean awaitsClass(RecordedEvent event) {
     return (event.hasField("pinnedReason")

@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The stops of {@link WorkEndSimulationTest} on real threads: on platform threads, and from Java 21
- * on also on virtual ones. The work swallows its interrupt, and one of its stop actions hangs.
+ * The stops of {@link WorkEndSimulationTest} on real threads, both platform and virtual ones. The
+ * work swallows its interrupt, and one of its stop actions hangs.
  */
 @WithCluster
 @Timeout(60)
@@ -58,11 +58,9 @@ class WorkEndOnThreadsIT implements RecipeObserver {
     List<Arguments> cells = new ArrayList<>();
     for (WorkKind kind : WorkKind.values()) {
       for (Threads threads : Threads.values()) {
-        if (threads == Threads.PLATFORM || Runtime.version().feature() >= 21) {
-          cells.add(Arguments.of(kind, Stop.CLOSING, threads));
-          if (kind.hasTimeout()) {
-            cells.add(Arguments.of(kind, Stop.TIMEOUT, threads));
-          }
+        cells.add(Arguments.of(kind, Stop.CLOSING, threads));
+        if (kind.hasTimeout()) {
+          cells.add(Arguments.of(kind, Stop.TIMEOUT, threads));
         }
       }
     }
@@ -78,7 +76,7 @@ class WorkEndOnThreadsIT implements RecipeObserver {
   @MethodSource("cells")
   void workThatIsStoppedIsNotComplete(WorkKind kind, Stop stop, Threads threads, Client client)
       throws Exception {
-    ThreadFactory factory = threads == Threads.VIRTUAL ? VirtualThreadsIT.factory() : Thread::new;
+    ThreadFactory factory = threads == Threads.VIRTUAL ? Thread.ofVirtual().factory() : Thread::new;
     Optional<Duration> timeout = Optional.of(Duration.ofMillis(100));
     Limits limits = stop == Stop.TIMEOUT ? new Limits(timeout, Duration.ZERO) : Limits.NONE;
     CompletableFuture<Optional<Throwable>> call = new CompletableFuture<>();

@@ -59,9 +59,7 @@ class TraceIT {
       int number = Integer.parseInt(shipped.detail().split(" ")[0]);
       assertThat(shipped.detail()).endsWith(" " + traceOf(number));
     }
-    if (Runtime.version().feature() >= 21) {
-      checkVirtualThreads();
-    }
+    checkVirtualThreads();
   }
 
   private Instance start(String name, TestCluster cluster, List<String> options)
@@ -110,11 +108,10 @@ class TraceIT {
         .allMatch(event -> passes(event, ".*\\.(loadClass|<clinit>)") || awaitsClass(event));
   }
 
-  /** From Java 24 on, a wait for a monitor pins only inside the JVM, which shows no frame. */
+  /** A wait for a monitor pins only inside the JVM, which shows no frame. */
   private static boolean awaitsClass(RecordedEvent pinned) {
-    return pinned.hasField("pinnedReason")
-        && (pinned.getString("pinnedReason") + pinned.getString("blockingOperation"))
-            .matches(".*(initialization|Contended monitor enter).*");
+    return (pinned.getString("pinnedReason") + pinned.getString("blockingOperation"))
+        .matches(".*(initialization|Contended monitor enter).*");
   }
 
   private static boolean is(RecordedEvent event, String type) {

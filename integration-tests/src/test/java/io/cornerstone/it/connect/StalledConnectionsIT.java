@@ -112,7 +112,7 @@ class StalledConnectionsIT {
     return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
-  /** Each lookup first asks for a proxy, which is its only hook in Java 17. */
+  /** Each lookup first asks for a proxy. Unlike a resolver, this hook can be set at any time. */
   private final class StallingLookups extends ProxySelector {
     @Override
     public List<Proxy> select(URI url) {

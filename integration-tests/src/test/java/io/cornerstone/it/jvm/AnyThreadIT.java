@@ -32,8 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Makes each call of {@link BlockingCalls} on each kind of thread, while other tasks are queued in
  * that thread's pool. None of them may run on the calling thread before the call returns.
  *
- * <p>Java 17 runs such tasks only in the common pool, and only with three or more processors. Java
- * 25 runs them in every {@link ForkJoinPool}.
+ * <p>The JDK's own wait for a future runs such tasks in every {@link ForkJoinPool}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class AnyThreadIT {
@@ -94,7 +93,7 @@ final class AnyThreadIT {
           case COMMON_POOL -> ForkJoinPool.commonPool();
           case PARALLEL_STREAM -> AnyThreadIT::runInParallelStream;
           case OWN_POOL -> own;
-          case VIRTUAL_THREAD -> AnyThreadIT::runOnVirtualThread;
+          case VIRTUAL_THREAD -> Thread::startVirtualThread;
         };
     try {
       executor.execute(result);
@@ -148,14 +147,5 @@ final class AnyThreadIT {
                 task.run();
               }
             });
-  }
-
-  private static void runOnVirtualThread(Runnable task) {
-    assumeTrue(Runtime.version().feature() >= 21, "needs virtual threads");
-    try {
-      Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, task);
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("cannot start a virtual thread", e);
-    }
   }
 }

@@ -3,7 +3,6 @@ package io.cornerstone.it.jvm;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
@@ -61,7 +60,6 @@ final class TimerThreadIT {
   /** There the interrupt has a timer of its own, which ends the wait for a stop action. */
   @Test
   void streamOfAVirtualThreadIsClosedElsewhere() throws Exception {
-    assumeTrue(Runtime.version().feature() >= 21, "needs virtual threads");
     Hold hold = shortHold();
     Callable<Integer> work =
         () -> {
@@ -69,7 +67,7 @@ final class TimerThreadIT {
           return download();
         };
     FutureTask<Integer> call = new FutureTask<>(() -> hold.call(work));
-    Thread.class.getMethod("startVirtualThread", Runnable.class).invoke(null, call);
+    Thread.startVirtualThread(call);
     assertThatThrownBy(call::get).hasCauseInstanceOf(HoldLostException.class);
     assertThat(threadOfUserCode.get()).isNotEqualTo(TIMER);
   }

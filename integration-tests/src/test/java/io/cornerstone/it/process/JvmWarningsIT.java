@@ -14,10 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 
-/** Holds the manual's list of the JVM's warnings, which begin with Java 24. */
-@EnabledForJreRange(minVersion = 24)
+/** Holds the manual's list of the JVM's warnings. */
 class JvmWarningsIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 

@@ -14,7 +14,7 @@ enum Target {
   CORNERSTONE,
   ETCD;
 
-  /** Longer than the limit of {@code prepare} itself, which is slow from Java 25 on. */
+  /** Longer than the limit of {@code prepare} itself. */
   static final Duration PREPARE_TIMEOUT = Duration.ofMinutes(3);
 
   /**
@@ -101,12 +101,10 @@ enum Target {
       // A JVM that cannot use the archive starts without it. It must not mention that.
       command.addAll(
           1,
-          Runtime.version().feature() >= 25
-              ? List.of(
-                  "-XX:AOTCache=" + archive(),
-                  "-Xlog:cds*=off,aot*=off",
-                  "--sun-misc-unsafe-memory-access=allow") // As the launcher does.
-              : List.of("-XX:SharedArchiveFile=" + archive(), "-Xlog:cds*=off"));
+          List.of(
+              "-XX:AOTCache=" + archive(),
+              "-Xlog:cds*=off,aot*=off",
+              "--sun-misc-unsafe-memory-access=allow")); // As the launcher does.
       return new ServerBinary("cornerstone", command);
     }
 

@@ -225,7 +225,7 @@ class PemTest {
     String cut = whole.substring(0, 150) + "\n";
     for (String text : List.of(whole + cut, cut + whole)) {
       Path file = write("ca", text);
-      if (jdkReads(file)) { // Java 25 accepts more than Java 17.
+      if (jdkReads(file)) { // The client accepts what the JDK accepts.
         assertThat(TlsManagers.trustFile(file).getAcceptedIssuers()).hasSize(1);
       } else {
         assertThatThrownBy(() -> TlsManagers.trustFile(file))
