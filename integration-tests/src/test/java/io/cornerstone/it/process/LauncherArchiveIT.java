@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which archive the launcher passes to a {@code java} that only prints its arguments. */
 class LauncherArchiveIT {
-  private static final String MAPS = "-XX:SharedArchiveFile=";
+  private static final String MAPS = "-XX:AOTCache=";
   private static final String CREATES = "-Dcornerstone.archive=";
   private static final String LAUNCHER =
       System.getProperty("cornerstone.root") + "/bin/cornerstone";
@@ -35,7 +35,7 @@ class LauncherArchiveIT {
     cache = dir.resolve("above/cache");
     Path java = Files.createDirectories(dir.resolve("jdk/bin")).resolve("java");
     permit(Files.writeString(java, "#!/bin/sh\nprintf '%s\\n' \"$@\"\n"), "rwx------");
-    Files.writeString(dir.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+    Files.writeString(dir.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
     Files.createFile(dir.resolve("server.jar"));
     String creates =
         launch("").stream().filter(word -> word.startsWith(CREATES)).findAny().orElseThrow();

@@ -36,8 +36,7 @@ class LauncherUnsafeIT {
   @ParameterizedTest
   @CsvSource({
     // version, refused value, ignored value, chosen value, starts of the JVM
-    "22.0.2, *,     none,  '',    1",
-    "23,     none,  none,  allow, 1",
+    "25,     none,  none,  allow, 1",
     "27.0.1, none,  none,  allow, 1",
     "28-ea,  none,  none,  allow, 2",
     "29,     allow, none,  warn,  3",
