@@ -3,7 +3,7 @@ spring:
   config.import: optional:cornerstone:config/shop/
   sql.init.mode: always
   task.scheduling.pool.size: 2
-  threads.virtual.enabled: true # From Java 21 on.
+  threads.virtual.enabled: true
 
 cornerstone:
   endpoints: 127.0.0.1:2379
