@@ -57,9 +57,10 @@ public fun <T> Coordinator.runSuspending(work: suspend CoroutineScope.() -> T): 
       }
     }
   }
+  val result = outcome
   interrupt?.let {
-    if (outcome == null || outcome?.exceptionOrNull() is CancellationException) throw it
+    if (result == null || result.exceptionOrNull() is CancellationException) throw it
     Thread.currentThread().interrupt()
   }
-  return checkNotNull(outcome).getOrThrow()
+  return checkNotNull(result).getOrThrow()
 }
