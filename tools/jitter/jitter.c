@@ -13,22 +13,23 @@
 #include <time.h>
 #include <unistd.h>
 
-enum {
-  ONE_IN = 5,            /* The chance of a delay at each handover. */
-  SHORTEST_MICROS = 500, /* A delay is this time, doubled up to DOUBLINGS times. */
-  DOUBLINGS = 8,
-  CALM_FACTOR = 3        /* After a delay, the thread runs undisturbed this many times as long. */
-};
+/* The chance of a delay at each handover. */
+constexpr int ONE_IN = 5;
+/* A delay is this time, doubled up to DOUBLINGS times. */
+constexpr int SHORTEST_MICROS = 500;
+constexpr int DOUBLINGS = 8;
+/* After a delay, the thread runs undisturbed this many times as long. */
+constexpr int CALM_FACTOR = 3;
 
 /* Declares `real`, the function of the C library that this one replaces. */
 #define FIND_REAL(name)          \
-  static __typeof__(name) *real; \
+  static typeof(name) *real; \
   if (!real) real = dlsym(RTLD_NEXT, #name)
 
 /* Sleeps by chance. A mutex, if one is given, is released for that time. */
 static void maybe_delay(pthread_mutex_t *held) {
-  static __thread unsigned seed;
-  static __thread int64_t calm_until_micros;
+  static thread_local unsigned seed;
+  static thread_local int64_t calm_until_micros;
   struct timespec now;
   clock_gettime(CLOCK_MONOTONIC, &now);
   int64_t now_micros = now.tv_sec * INT64_C(1000000) + now.tv_nsec / 1000;
@@ -47,7 +48,7 @@ static void maybe_delay(pthread_mutex_t *held) {
 int pthread_cond_signal(pthread_cond_t *condition) {
   FIND_REAL(pthread_cond_signal);
   int result = real(condition);
-  maybe_delay(NULL);
+  maybe_delay(nullptr);
   return result;
 }
 
@@ -69,34 +70,34 @@ int pthread_cond_timedwait(
 int epoll_wait(int epoll, struct epoll_event *events, int count, int timeout) {
   FIND_REAL(epoll_wait);
   int result = real(epoll, events, count, timeout);
-  maybe_delay(NULL);
+  maybe_delay(nullptr);
   return result;
 }
 
 int eventfd_write(int file, uint64_t value) {
   FIND_REAL(eventfd_write);
   int result = real(file, value);
-  maybe_delay(NULL);
+  maybe_delay(nullptr);
   return result;
 }
 
 ssize_t recv(int socket, void *bytes, size_t count, int flags) {
   FIND_REAL(recv);
   ssize_t result = real(socket, bytes, count, flags);
-  maybe_delay(NULL);
+  maybe_delay(nullptr);
   return result;
 }
 
 ssize_t send(int socket, const void *bytes, size_t count, int flags) {
   FIND_REAL(send);
   ssize_t result = real(socket, bytes, count, flags);
-  maybe_delay(NULL);
+  maybe_delay(nullptr);
   return result;
 }
 
 ssize_t write(int file, const void *bytes, size_t count) {
   FIND_REAL(write);
   ssize_t result = real(file, bytes, count);
-  maybe_delay(NULL);
+  maybe_delay(nullptr);
   return result;
 }
