@@ -33,11 +33,6 @@ updates:
         update-types: [version-update:semver-major, version-update:semver-minor]
       - dependency-name: org.springframework.security:spring-security-core
         update-types: [version-update:semver-major, version-update:semver-minor]
-      # Newer ones do not run on JDK 17.
-      - dependency-name: com.google.errorprone:error_prone_core
-        update-types: [version-update:semver-major, version-update:semver-minor]
-      - dependency-name: com.puppycrawl.tools:checkstyle
-        update-types: [version-update:semver-major]
       # Its major version follows gRPC.
       - dependency-name: com.google.protobuf:*
         update-types: [version-update:semver-major]

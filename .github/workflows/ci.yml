@@ -15,6 +15,9 @@ on:
 permissions:
   contents: read
 
+env:
+  MAVEN_VERSION: 3.10.3
+
 jobs:
   # The long run takes hours, so each of its steps gets a job.
   plan:
@@ -42,27 +45,33 @@ jobs:
         steps: ${{ fromJSON(needs.plan.outputs.steps) }}
     runs-on: ubuntu-24.04
     # The script installs Debian's packages: Ubuntu's Chromium is a snap, and its etcd has another version.
+    # Python comes with the image, since the builds of setup-python for this runner need a newer glibc than Debian 12's.
     container:
-      image: golang:1.26-bookworm
+      image: python:3.15-bookworm
       options: --init
     timeout-minutes: 180
     steps:
-      - name: Install the JDK and Maven
-        run: apt-get update -qq && apt-get install -y -qq openjdk-17-jdk-headless maven
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # The releases are built from the history.
+      - uses: actions/setup-go@v7
+        with:
+          go-version: "1.27"
+          cache: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
+          # The last one is the default.
           java-version: |
             27
             25
-            17
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       - uses: gradle/actions/setup-gradle@v5
         with:
           gradle-version: current
@@ -76,7 +85,7 @@ jobs:
           STEPS: ${{ matrix.steps }}
         run: |
           git config --global --add safe.directory "$PWD"
-          export JAVA_25_HOME=$JAVA_HOME_25_X64 NEWEST_JRE=$JAVA_HOME_27_X64
+          export NEWEST_JRE=$JAVA_HOME_27_X64
           # In a container, Java's home folder is not the one that the cache restores.
           mkdir -p "$HOME/.m2" && ln -sT "$HOME/.m2" ~root/.m2
           read -ra steps <<<"$STEPS"
@@ -97,8 +106,11 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       - run: mvn -B -ntp verify -Dquickstart -pl examples -am
       - run: tools/test
       - run: mvn -q -ntp install -Dquickstart=libraries
@@ -111,7 +123,10 @@ jobs:
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: ${{ env.MAVEN_VERSION }}
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq etcd-server etcd-client
       - run: DOCKER_HOST=unix:///var/run/docker.sock .ci/run containers
