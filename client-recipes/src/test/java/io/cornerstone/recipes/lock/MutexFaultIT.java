@@ -237,7 +237,7 @@ class MutexFaultIT {
   @Test
   void aSessionThatIsOverGetsNoHold() throws Exception {
     AtomicReference<CompletableFuture<Void>> callbacks =
-        new AtomicReference<>(CompletableFuture.completedFuture(null));
+        new AtomicReference<>(CompletableFuture.allOf());
     ClientConfig config =
         client
             .config()

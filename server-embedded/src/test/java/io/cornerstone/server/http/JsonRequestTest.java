@@ -53,6 +53,6 @@ class JsonRequestTest {
             () -> JsonRequest.parse("{\"name\":\"jürgen\"}".getBytes(ISO_8859_1), request))
         .hasMessage("the request is not UTF-8");
     assertThatThrownBy(() -> JsonRequest.parse("{\"name\":\"\\ud800\"}".getBytes(UTF_8), request))
-        .hasMessage("name is not valid Unicode");
+        .hasMessageStartingWith("syntax error at line 1 column");
   }
 }

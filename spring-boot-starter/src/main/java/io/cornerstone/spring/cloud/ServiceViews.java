@@ -1,5 +1,7 @@
 package io.cornerstone.spring.cloud;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
@@ -88,7 +90,7 @@ final class ServiceViews implements AutoCloseable {
     View opened = open(keeper, service);
     views.put(service, opened);
     if (views.size() > VIEWS_MAX) {
-      views.remove(views.keySet().iterator().next()).instances().close();
+      requireNonNull(views.remove(views.keySet().iterator().next())).instances().close();
     }
     return opened;
   }

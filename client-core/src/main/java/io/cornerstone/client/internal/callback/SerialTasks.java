@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SerialTasks implements Executor {
   private static final Log LOG = Log.of(SerialTasks.class);
-  private static final AtomicReferenceFieldUpdater<SerialTasks, Link> LAST =
+  private static final AtomicReferenceFieldUpdater<SerialTasks, @Nullable Link> LAST =
       AtomicReferenceFieldUpdater.newUpdater(SerialTasks.class, Link.class, "last");
   private static final Runnable NOTHING = () -> {};
 

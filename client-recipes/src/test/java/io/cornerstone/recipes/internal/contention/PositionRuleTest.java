@@ -68,7 +68,7 @@ class PositionRuleTest {
 
   private Next update(long missed, @Nullable Integer deleted, boolean isSessionAlive) {
     List<WatchEvent> events =
-        Stream.ofNullable(deleted)
+        Optional.ofNullable(deleted).stream()
             .map(PositionRuleTest::key)
             .<WatchEvent>map(kv -> new WatchEvent.Delete(kv.key(), 200, Optional.of(kv), false))
             .toList();

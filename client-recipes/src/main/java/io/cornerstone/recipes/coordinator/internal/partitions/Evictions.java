@@ -1,5 +1,7 @@
 package io.cornerstone.recipes.coordinator.internal.partitions;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.internal.text.Log;
@@ -58,7 +60,7 @@ final class Evictions {
         Stall before = stalls.get(member);
         Registration timer =
             before != null && share.owned() <= before.share().owned()
-                ? stalls.remove(member).timer()
+                ? requireNonNull(stalls.remove(member)).timer()
                 : steps.schedule(PATIENCE, () -> evict(member));
         next.put(member, new Stall(share, timer));
       }
