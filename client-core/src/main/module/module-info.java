@@ -18,7 +18,7 @@ module io.cornerstone.client {
   requires static io.opentelemetry.api;
   requires static io.opentelemetry.context;
   requires static micrometer.core;
-  requires static org.snakeyaml.engine.v2;
+  requires static org.snakeyaml.engine;
   requires static tools.jackson.databind;
   requires static transitive org.jspecify;
 

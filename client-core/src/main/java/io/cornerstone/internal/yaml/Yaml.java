@@ -15,10 +15,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
@@ -33,6 +32,9 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.parser.Parser;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
 import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 
 /**
@@ -73,11 +75,17 @@ public final class Yaml {
         .build();
   }
 
+  /** The library's module does not export its shorter calls, {@code Parse} and {@code Compose}. */
+  private static Parser parser(String text) {
+    final LoadSettings settings = settings(text);
+    return new ParserImpl(settings, new StreamReader(settings, text));
+  }
+
   private static List<Node> compose(String text) {
     try {
       checkSize(text);
       final List<Node> documents = new ArrayList<>();
-      new Compose(settings(text)).composeAllFromString(text).forEach(documents::add);
+      new Composer(settings(text), parser(text)).forEachRemaining(documents::add);
       return documents;
     } catch (YamlEngineException | NumberFormatException e) {
       throw malformed(text, e); // The latter is thrown for some escapes.
@@ -94,7 +102,8 @@ public final class Yaml {
     final Map<Anchor, Long> sizes = new HashMap<>();
     long characters = 0;
     long repeated = 0;
-    for (Event event : new Parse(settings(text)).parseString(text)) {
+    for (Parser parser = parser(text); parser.hasNext(); ) {
+      final Event event = parser.next();
       if (event instanceof AliasEvent alias) {
         final long size = sizes.getOrDefault(alias.getAlias(), 0L);
         characters += size;
