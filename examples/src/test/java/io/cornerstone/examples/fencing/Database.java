@@ -99,7 +99,7 @@ final class Database implements AutoCloseable {
             "--innodb-flush-log-at-trx-commit=0");
     return new Database(
         new Program(directory, command),
-        "jdbc:mariadb://127.0.0.1:" + port + "/test?user=test",
+        "jdbc:mariadb://127.0.0.1:" + port + "/test?user=test&sslMode=disable",
         "KILL");
   }
 
