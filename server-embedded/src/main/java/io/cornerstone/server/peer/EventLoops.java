@@ -135,12 +135,18 @@ public final class EventLoops implements AutoCloseable {
                 Arrays.copyOfRange(all, 1, all.length));
     final SelectStrategyFactory strategy = DefaultSelectStrategyFactory.INSTANCE;
     final boolean isNative = Epoll.isAvailable();
+    // A conditional expression would name the common superclass, which older gRPC lacks.
+    final EventLoopGroup group;
+    if (isNative) {
+      group = new EpollEventLoopGroup(threads, starter, allButFirst, strategy);
+    } else {
+      group =
+          new NioEventLoopGroup(
+              threads, starter, allButFirst, SelectorProvider.provider(), strategy);
+    }
     return new EventLoops(
         isNative,
-        isNative
-            ? new EpollEventLoopGroup(threads, starter, allButFirst, strategy)
-            : new NioEventLoopGroup(
-                threads, starter, allButFirst, SelectorProvider.provider(), strategy),
+        group,
         new HostLookups(
             CleanThreads.around(new DefaultThreadFactory("names-" + memberName, true)), log::info),
         TlsChannelCredentials.create(),

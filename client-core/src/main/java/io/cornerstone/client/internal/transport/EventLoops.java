@@ -58,10 +58,12 @@ final class EventLoops {
           thread.setContextClassLoader(EventLoops.class.getClassLoader());
           return thread;
         };
-    group =
-        Epoll.isAvailable()
-            ? new EpollEventLoopGroup(size, factory)
-            : new NioEventLoopGroup(size, factory);
+    // A conditional expression would name the common superclass, which older gRPC lacks.
+    if (Epoll.isAvailable()) {
+      group = new EpollEventLoopGroup(size, factory);
+    } else {
+      group = new NioEventLoopGroup(size, factory);
+    }
   }
 
   /** Returns the loops. The caller must call {@link #release} once. */
