@@ -105,6 +105,14 @@
       </properties>
       <dependencyManagement>
         <dependencies>
+          <!-- Before Boot's BOM, which sets an older Kotlin. -->
+          <dependency>
+            <groupId>org.jetbrains.kotlin</groupId>
+            <artifactId>kotlin-bom</artifactId>
+            <version>${kotlin.version}</version>
+            <type>pom</type>
+            <scope>import</scope>
+          </dependency>
           <dependency>
             <groupId>org.springframework.boot</groupId>
             <artifactId>spring-boot-dependencies</artifactId>
