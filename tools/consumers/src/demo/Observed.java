@@ -33,6 +33,6 @@ public final class Observed {
 
   private static Path settingsOf(EmbeddedServer server) throws IOException {
     return Files.writeString(
-        Files.createTempFile("client", ".yaml"), "endpoints:\n\t- " + server.clientUrls().get(0));
+        Files.createTempFile("client", ".yaml"), "endpoints:\n  - " + server.clientUrls().get(0));
   }
 }
