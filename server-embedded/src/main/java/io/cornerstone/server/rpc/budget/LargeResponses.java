@@ -274,14 +274,16 @@ public final class LargeResponses implements ServerInterceptor {
         return own.reserveOrWait(
             bytes, () -> socket.channel().eventLoop().execute(context.wrap(() -> repeat(bytes))));
       }
-      return bytes <= reservedBytes || own.reserveOrClose(bytes - reservedBytes);
+      // A call that has ended during its second attempt has given its room to another one.
+      return bytes <= reservedBytes ? own.holdsBytes() : own.reserveOrClose(bytes - reservedBytes);
     }
 
     private ResponseBudget.Claim open(ClientSocket socket) {
       final ResponseBudget.Claim opened = budget.open(socket.channel(), isUnary());
       claim = opened;
       // A call can end, for example at its deadline, while its data still waits for the socket.
-      context.addListener(ended -> socket.afterDrained(opened::end), Runnable::run);
+      // The data may even be in a task of the loop, so the claim ends in a later one.
+      context.addListener(ended -> socket.afterDrained(opened::end), socket.channel().eventLoop());
       return opened;
     }
 

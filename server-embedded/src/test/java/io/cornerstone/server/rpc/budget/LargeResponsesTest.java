@@ -9,6 +9,7 @@ import io.cornerstone.protocol.wire.KVGrpc;
 import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.protocol.wire.RangeResponse;
 import io.cornerstone.server.env.MemoryBudget;
+import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
@@ -26,11 +27,16 @@ class LargeResponsesTest {
   private final ResponseBudget budget = new ResponseBudget(() -> ALL);
   private final EmbeddedChannel client = connect();
   private final Queue<StreamObserver<RangeResponse>> reads = new ArrayDeque<>();
+  private final Context.CancellableContext context = Context.ROOT.withCancellation();
   private final RecordedCall<RangeRequest, RangeResponse> call =
       new RecordedCall<>(KVGrpc.getRangeMethod(), new ClientSocket(client, 1));
 
   @BeforeEach
   void waitForRoom() {
+    context.run(this::readWhileTheBudgetIsFull);
+  }
+
+  private void readWhileTheBudgetIsFull() {
     ResponseBudget.Claim other = budget.open(connect(), true);
     assertThat(other.reserveOrClose(ALL)).isTrue();
     ServerCall.Listener<RangeRequest> listener =
@@ -62,6 +68,34 @@ class LargeResponsesTest {
     advanceSeconds(client, ResponseBudget.GRACE_SECONDS + 1);
 
     assertThat(client.isOpen()).isFalse();
+  }
+
+  @Test
+  void aCancelledCallKeepsItsRoomUntilTheLoopHasRunItsTasks() {
+    answer(ALL);
+
+    context.cancel(null);
+
+    assertThat(hasRoom()).isFalse();
+    client.runPendingTasks();
+    assertThat(hasRoom()).isTrue();
+  }
+
+  @Test
+  void aCallThatHasGivenUpItsRoomGetsNoResponse() {
+    context.cancel(null);
+    client.runPendingTasks();
+
+    answer(ALL);
+
+    assertThat(call.responses).isZero();
+  }
+
+  private boolean hasRoom() {
+    ResponseBudget.Claim probe = budget.open(connect(), true);
+    boolean hasRoom = probe.reserveOrWait(1, () -> {});
+    probe.end();
+    return hasRoom;
   }
 
   private void answer(int valueBytes) {
