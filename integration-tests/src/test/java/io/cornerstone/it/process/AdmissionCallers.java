@@ -17,6 +17,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore.PrivateKeyEntry;
 import java.security.SecureRandom;
+import java.security.Security;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +39,14 @@ final class AdmissionCallers {
           "static-rsa", "TLS_RSA_WITH_AES_128_GCM_SHA256");
 
   private static final Duration VALIDITY = Duration.ofDays(1);
+
+  static {
+    // The JDK offers no static RSA by default. Only the run of all rows has a JVM of its own.
+    if (Boolean.getBoolean("cornerstone.admission.all")) {
+      String disabled = "jdk.tls.disabledAlgorithms";
+      Security.setProperty(disabled, Security.getProperty(disabled).replace("TLS_RSA_*,", ""));
+    }
+  }
 
   private final Map<String, Caller> callers = new HashMap<>();
   private final Path files;
