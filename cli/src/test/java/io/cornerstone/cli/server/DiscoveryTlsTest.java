@@ -42,7 +42,7 @@ class DiscoveryTlsTest {
   @Test
   void aPlainDiscoveryUrlIsRefused() {
     assertThatThrownBy(
-            () -> complete("--discovery=http://registry.invalid/hush --discovery-cacert=missing"))
+            () -> complete("--discovery=http://discovery.invalid/hush --discovery-cacert=missing"))
         .hasMessageContaining("write https:// in flag --discovery, or remove")
         .hasMessageNotContaining("hush");
   }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.gson.JsonObject;
 import io.cornerstone.protocol.wire.AuthRoleAddRequest;
 import io.cornerstone.protocol.wire.LeaseGrantRequest;
 import io.cornerstone.protocol.wire.TxnRequest;
@@ -54,5 +55,15 @@ class JsonRequestTest {
         .hasMessage("the request is not UTF-8");
     assertThatThrownBy(() -> JsonRequest.parse("{\"name\":\"\\ud800\"}".getBytes(UTF_8), request))
         .hasMessageStartingWith("syntax error at line 1 column");
+  }
+
+  /** The older Gson that a framework may choose passes such a string on. */
+  @Test
+  void theCheckOfTheShapeRefusesHalfOfASurrogatePair() {
+    JsonObject request = new JsonObject();
+    request.addProperty("name", String.valueOf(Character.MIN_HIGH_SURROGATE));
+
+    assertThatThrownBy(() -> JsonShape.check(request, AuthRoleAddRequest.getDescriptor()))
+        .hasMessage("name is not valid Unicode");
   }
 }
