@@ -265,6 +265,9 @@ public final class LargeResponses implements ServerInterceptor {
     }
 
     private boolean reserve(ClientSocket socket, long size) {
+      if (context.isCancelled()) {
+        return false; // Nobody reads the response, and the call's room may have gone to another.
+      }
       final int bytesMin = isUnary() ? ResponseBudget.CALL_BYTES : StreamBacklog.MESSAGE_BYTES;
       final long bytes = Math.max(size * socket.expansion(), bytesMin);
       final ResponseBudget.Claim own = Objects.requireNonNullElseGet(claim, () -> open(socket));
@@ -274,8 +277,7 @@ public final class LargeResponses implements ServerInterceptor {
         return own.reserveOrWait(
             bytes, () -> socket.channel().eventLoop().execute(context.wrap(() -> repeat(bytes))));
       }
-      // A call that has ended during its second attempt has given its room to another one.
-      return bytes <= reservedBytes ? own.holdsBytes() : own.reserveOrClose(bytes - reservedBytes);
+      return bytes <= reservedBytes || own.reserveOrClose(bytes - reservedBytes);
     }
 
     private ResponseBudget.Claim open(ClientSocket socket) {

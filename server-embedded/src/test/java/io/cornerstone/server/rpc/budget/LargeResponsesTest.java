@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.cornerstone.protocol.wire.KVGrpc;
+import io.cornerstone.protocol.wire.PutRequest;
+import io.cornerstone.protocol.wire.PutResponse;
 import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.protocol.wire.RangeResponse;
 import io.cornerstone.server.env.MemoryBudget;
@@ -20,7 +22,7 @@ import java.util.Queue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A read that has waited for room and runs a second time. */
+/** A read that has waited for room and runs a second time, and calls that are cancelled. */
 class LargeResponsesTest {
   private static final int ALL = 100_000;
 
@@ -39,14 +41,7 @@ class LargeResponsesTest {
   private void readWhileTheBudgetIsFull() {
     ResponseBudget.Claim other = budget.open(connect(), true);
     assertThat(other.reserveOrClose(ALL)).isTrue();
-    ServerCall.Listener<RangeRequest> listener =
-        new LargeResponses(budget, MemoryBudget.ofHeap())
-            .interceptCall(
-                call,
-                new Metadata(),
-                ServerCalls.asyncUnaryCall((request, observer) -> reads.add(observer)));
-    listener.onMessage(RangeRequest.getDefaultInstance());
-    listener.onHalfClose();
+    start(call, RangeRequest.getDefaultInstance(), reads);
     answer(ALL);
     other.end();
     client.runPendingTasks();
@@ -89,6 +84,45 @@ class LargeResponsesTest {
     answer(ALL);
 
     assertThat(call.responses).isZero();
+  }
+
+  @Test
+  void aCancelledWriteGetsNoLargeResponse() {
+    assertThat(answerCancelledWrite().responses).isZero();
+  }
+
+  @Test
+  void aCancelledWriteDoesNotCloseItsConnectionUnderOverload() {
+    assertThat(budget.open(connect(), true).reserveOrClose(2 * ALL)).isTrue();
+
+    answerCancelledWrite();
+
+    client.runPendingTasks();
+    assertThat(client.isOpen()).isTrue();
+  }
+
+  private RecordedCall<PutRequest, PutResponse> answerCancelledWrite() {
+    RecordedCall<PutRequest, PutResponse> write =
+        new RecordedCall<>(KVGrpc.getPutMethod(), new ClientSocket(client, 1));
+    Queue<StreamObserver<PutResponse>> writes = new ArrayDeque<>();
+    Context.CancellableContext own = Context.ROOT.withCancellation();
+    own.run(() -> start(write, PutRequest.getDefaultInstance(), writes));
+    own.cancel(null);
+    PutResponse.Builder response = PutResponse.newBuilder();
+    response.getPrevKvBuilder().setValue(ByteString.copyFrom(new byte[ALL]));
+    writes.remove().onNext(response.build());
+    return write;
+  }
+
+  private <Q, R> void start(ServerCall<Q, R> started, Q request, Queue<StreamObserver<R>> open) {
+    ServerCall.Listener<Q> listener =
+        new LargeResponses(budget, MemoryBudget.ofHeap())
+            .interceptCall(
+                started,
+                new Metadata(),
+                ServerCalls.asyncUnaryCall((received, observer) -> open.add(observer)));
+    listener.onMessage(request);
+    listener.onHalfClose();
   }
 
   private boolean hasRoom() {
