@@ -3,12 +3,12 @@ package io.cornerstone.server;
 import static io.cornerstone.server.tls.SuiteProbe.ECDHE;
 import static io.cornerstone.server.tls.SuiteProbe.PLAIN_RSA;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.server.tls.SuiteProbe;
 import io.cornerstone.server.tls.TestAuthority;
 import java.net.URI;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,11 +22,18 @@ class CipherSuitesIT {
     assertAccepted(tls(isMutual), ECDHE);
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aNamedSuiteIsAccepted(boolean isMutual) throws Exception {
-    assumeTrue(SuiteProbe.canOffer(PLAIN_RSA), "this JDK has disabled the suite");
-    assertAccepted(tls(isMutual).withCipherSuites(List.of(ECDHE, PLAIN_RSA)), ECDHE, PLAIN_RSA);
+  @Test
+  void aNamedSuiteIsAccepted() throws Exception {
+    final TlsConfig tls = tls(/* isMutual= */ false);
+
+    assertAccepted(tls.withCipherSuites(List.of(ECDHE, PLAIN_RSA)), ECDHE, PLAIN_RSA);
+  }
+
+  @Test
+  void aPortThatAsksForCertificatesLeavesOutWhatTheJdkHasDisabled() throws Exception {
+    final TlsConfig tls = tls(/* isMutual= */ true);
+
+    assertAccepted(tls.withCipherSuites(List.of(ECDHE, PLAIN_RSA)), ECDHE);
   }
 
   private TlsConfig tls(boolean isMutual) throws Exception {
@@ -44,7 +51,7 @@ class CipherSuitesIT {
             ServerConfig.DEFAULT.withListeners(listeners).withClientTls(tls).withPeerTls(tls))) {
       server.ready().join();
       for (List<URI> port : List.of(server.clientUrls(), server.peerUrls(), server.metricsUrls())) {
-        assertThat(SuiteProbe.accepted(authority, port.get(0))).containsExactly(suites);
+        assertThat(SuiteProbe.accepted(port.get(0))).containsExactly(suites);
       }
     }
   }

@@ -58,7 +58,7 @@ class ProxyClientTlsIT {
     TlsConfig tls =
         TlsConfig.DEFAULT.withCertificate(authority.issueWithKey("RSA", "proxy", "127.0.0.1"));
     try (GrpcProxy proxy = start(tls)) {
-      assertThat(SuiteProbe.accepted(authority, URI.create(proxy.endpoint())))
+      assertThat(SuiteProbe.accepted(URI.create(proxy.endpoint())))
           .containsExactly(SuiteProbe.ECDHE);
     }
   }

@@ -32,7 +32,7 @@ class ConsoleCipherSuitesIT {
             new MainProcess(
                 directory, line.formatted(address, server.clientUrls().get(0)), Map.of())) {
       console.awaitOutput("https://" + address);
-      assertThat(SuiteProbe.accepted(authority, URI.create("https://" + address)))
+      assertThat(SuiteProbe.accepted(URI.create("https://" + address)))
           .containsExactly(SuiteProbe.ECDHE);
     }
   }
