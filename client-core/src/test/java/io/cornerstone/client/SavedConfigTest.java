@@ -64,6 +64,20 @@ class SavedConfigTest {
     assertThat(read("a.yml", "user: 'anna '").credentials()).contains(new Credentials("anna ", ""));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"|", ">", "|+", ">+", "|-"})
+  void aBlockGetsNoLineBreakThatTheFileLacks(String header) throws IOException {
+    assertThat(read("a.yml", "user: anna\npassword: " + header + "\n  secret").credentials())
+        .contains(new Credentials("anna", "secret"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\n", "\r\n", "\r", "\n  ", "\n# The end.", "\ntoken-ttl: 5m"})
+  void aBlockKeepsTheLineBreakThatTheFileHas(String rest) throws IOException {
+    assertThat(read("a.yml", "user: anna\npassword: |\n  secret" + rest).credentials())
+        .contains(new Credentials("anna", "secret\n"));
+  }
+
   @Test
   void emptyValuesAreNotSet() throws IOException {
     assertThat(read("a.conf", "trusted-ca-file=\ncert-file=\nkey-file= \nuser=\ntoken-ttl=").tls())

@@ -177,6 +177,11 @@ class ConfigFileTest {
   }
 
   @Test
+  void aBlockGetsNoLineBreakThatTheFileLacks() {
+    assertThat(parse("data-dir: >\n  data").get(MemberFlags.DATA_DIR)).isEqualTo("data");
+  }
+
+  @Test
   void keysAreCaseInsensitiveAndTheLastOneCounts() {
     assertThat(parse("Name: a\nname: b\n").get(MemberFlags.NAME)).isEqualTo("b");
   }

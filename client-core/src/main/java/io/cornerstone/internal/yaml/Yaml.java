@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
-import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
@@ -85,7 +84,7 @@ public final class Yaml {
     try {
       checkSize(text);
       final List<Node> documents = new ArrayList<>();
-      new Composer(settings(text), parser(text)).forEachRemaining(documents::add);
+      new BlockEndComposer(text, parser(text)).forEachRemaining(documents::add);
       return documents;
     } catch (YamlEngineException | NumberFormatException e) {
       throw malformed(text, e); // The latter is thrown for some escapes.
