@@ -21,9 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
 class CoordinatorScaleIT {
-  /** The JVM pins any code while it loads or initializes a class. */
+  /**
+   * The JVM pins any code while it loads, links or initializes a class. A wait for the linking has
+   * no frame of its own. A monitor below a native frame has another reason.
+   */
   private static final Pattern CLASS_LOADING =
-      Pattern.compile("<clinit>|loadClass|Waited for initialization");
+      Pattern.compile(
+          "<clinit>|loadClass|Waited for initialization"
+              + "|^Contended monitor enter: Freeze or preempt failed \\(2\\)");
 
   private List<String> output = List.of();
   private List<RecordedEvent> pins = List.of();
@@ -73,7 +78,9 @@ class CoordinatorScaleIT {
   }
 
   private static String describe(RecordedEvent pin) {
-    return pin.getString("pinnedReason")
+    return pin.getString("blockingOperation")
+        + ": "
+        + pin.getString("pinnedReason")
         + pin.getStackTrace().getFrames().stream()
             .map(frame -> frame.getMethod().getType().getName() + "." + frame.getMethod().getName())
             .toList();
