@@ -97,6 +97,7 @@ class PostponeFaultsSimulationTest {
               world,
               cluster,
               CoordinatorOptions.DEFAULT.withInstanceName("i" + started++).withSessionTtl(TTL));
+      instance.process().jumpClock(world.elapsed()); // Its clock has started with it.
       QueueOptions options = prefetch.of(started, ENDLESS);
       instance
           .coordinator()
