@@ -22,8 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class CoordinatorScaleIT {
   /**
-   * The JVM pins any code while it loads, links or initializes a class. A wait for the linking has
-   * no frame of its own. A monitor below a native frame has another reason.
+   * The JVM pins any code while it loads, links or initializes a class. If a thread waits while
+   * another one links a class, its stack does not show that, so the last pattern matches the reason
+   * that the JVM gives. Code that blocks inside a native call has another reason, and still fails.
    */
   private static final Pattern CLASS_LOADING =
       Pattern.compile(

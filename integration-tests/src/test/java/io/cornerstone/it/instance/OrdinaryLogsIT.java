@@ -66,7 +66,8 @@ class OrdinaryLogsIT {
         new ArrayList<>(
             List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED", // The manual's flags for gRPC and protobuf.
+                // Without these two flags from the manual, the JVM warns about gRPC and protobuf.
+                "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
                 "-cp",
