@@ -12,3 +12,6 @@ s/io\.cornerstone\.recipes\.coordinator\.internal\.schedule\.\(DueTimes\|Schedul
 s/io\.cornerstone\.recipes\.coordinator\.internal\.timers\.\(TimerState\)\b/io.cornerstone.recipes.internal.layout.timers.\1/g
 s/io\.cornerstone\.recipes\.coordinator\.internal\.cron\./io.cornerstone.recipes.internal.layout.cron./g
 s/^package io\.cornerstone\.recipes\.coordinator\.internal\.schedule;/& import io.cornerstone.recipes.internal.layout.jobs.*; import io.cornerstone.recipes.internal.layout.schedule.*;/
+# The upgrade step for the clocks of simulated processes.
+/process\.jumpClock(world\.elapsed());/d
+s/jumpClock(world\.elapsed()\.plus(clockSkew))/jumpClock(clockSkew)/

@@ -36,8 +36,6 @@ final class Fleet {
 
   Instance start() {
     SimulatedProcess process = world.process("instance-" + processes.size());
-    // Its clock starts with it. Setting that later would put its session at risk.
-    process.jumpClock(world.elapsed());
     processes.add(process);
     ExactLinks.setRoundTrip(world, process, Duration.ofMillis(2));
     return new Instance(process, traffic.connect(world, process, cluster));

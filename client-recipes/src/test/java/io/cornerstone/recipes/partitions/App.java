@@ -39,7 +39,7 @@ public final class App {
       World world, SimulatedCluster cluster, CoordinatorOptions options, Duration clockSkew) {
     this.name = options.instanceName();
     this.process = world.process(name);
-    process.jumpClock(world.elapsed().plus(clockSkew)); // Its clock has started with it.
+    process.jumpClock(clockSkew);
     this.tap = new TappedClient(process.connect(cluster));
     this.coordinator = Coordinator.of(tap.client(), options.withSessionTtl(TTL));
   }

@@ -97,8 +97,6 @@ class PostponeFaultsSimulationTest {
               world,
               cluster,
               CoordinatorOptions.DEFAULT.withInstanceName("i" + started++).withSessionTtl(TTL));
-      // Each new process has the same first time, so it would be behind the older ones.
-      instance.process().jumpClock(world.elapsed());
       QueueOptions options = prefetch.of(started, ENDLESS);
       instance
           .coordinator()

@@ -33,7 +33,6 @@ record SimulatedWorker(SimulatedProcess process, Coordinator coordinator) {
   static SimulatedWorker start(
       World world, SimulatedCluster cluster, CoordinatorOptions options, Threads threads) {
     SimulatedProcess process = world.process(options.instanceName());
-    process.jumpClock(world.elapsed());
     Client client = process.connect(cluster);
     if (threads == Threads.VIRTUAL) {
       Executor environment =

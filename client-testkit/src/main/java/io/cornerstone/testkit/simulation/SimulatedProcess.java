@@ -61,7 +61,10 @@ public final class SimulatedProcess extends SimulatedMachine {
     return executor;
   }
 
-  /** Returns the wall clock of this process, for code under test that needs the time. */
+  /**
+   * Returns the wall clock of this process, for code under test that needs the time. At each start
+   * of the process it shows the time of the world, and then runs up to 1 % fast or slow.
+   */
   public InstantSource clock() {
     return executor;
   }

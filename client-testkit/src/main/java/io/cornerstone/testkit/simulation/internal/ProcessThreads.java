@@ -18,12 +18,12 @@ import java.util.random.RandomGenerator;
 public final class ProcessThreads implements Executor {
   private static final long HOP_NANOS_MAX = 100_000;
 
-  private static final long WALL_MILLIS_AT_START =
-      Instant.parse("2030-01-01T00:00:00Z").toEpochMilli();
+  private static final Instant START_OF_WORLD = Instant.parse("2030-01-01T00:00:00Z");
 
   private final SimEvents events;
   private final RandomGenerator random;
   private final SimClock clock;
+  private final Instant startedAt;
   private final Guard guard;
   private final BlockingThreads blocking;
   private final ProcessFacts facts;
@@ -43,7 +43,8 @@ public final class ProcessThreads implements Executor {
   }
 
   /**
-   * Creates the threads of a new process. Its clock may be slightly fast or slow.
+   * Creates the threads of a new process. Its clock starts at the time of the world, and may be
+   * slightly fast or slow.
    *
    * @param host the name of its machine
    */
@@ -59,9 +60,10 @@ public final class ProcessThreads implements Executor {
     this.events = events;
     this.random = random;
     this.clock = new SimClock(events, 0, 1 + drift);
+    this.startedAt = START_OF_WORLD.plusMillis(events.now() / SimEvents.MILLI);
     this.guard = guard;
     this.blocking = blocking;
-    this.facts = new ProcessFacts("simulation", host, id, Instant.ofEpochMilli(wallMillis()));
+    this.facts = new ProcessFacts("simulation", host, id, startedAt);
   }
 
   ProcessFacts facts() {
@@ -83,7 +85,7 @@ public final class ProcessThreads implements Executor {
 
   /** Wall-clock time of this process. It has the drift of the monotonic clock. */
   long wallMillis() {
-    return WALL_MILLIS_AT_START + jumpedMillis + clock.monotonicNanos() / SimEvents.MILLI;
+    return startedAt.toEpochMilli() + jumpedMillis + clock.monotonicNanos() / SimEvents.MILLI;
   }
 
   /** Sets the wall clock forward or back. */
