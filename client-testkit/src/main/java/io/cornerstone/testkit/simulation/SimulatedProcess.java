@@ -62,8 +62,8 @@ public final class SimulatedProcess extends SimulatedMachine {
   }
 
   /**
-   * Returns the wall clock of this process, for code under test that needs the time. At each start
-   * of the process it shows the time of the world, and then runs up to 1 % fast or slow.
+   * Returns the wall clock of this process. At each start of the process it shows 2030-01-01T00:00Z
+   * plus {@link World#elapsed}, and then it runs up to 1 % fast or slow.
    */
   public InstantSource clock() {
     return executor;
@@ -71,7 +71,7 @@ public final class SimulatedProcess extends SimulatedMachine {
 
   /**
    * Sets the wall clock of this process forward or back, until its next restart. Scheduled jobs
-   * notice it within a second. Timers are not affected.
+   * notice it within a second. The delays of {@link #executor} are not affected.
    */
   public void jumpClock(Duration difference) {
     final long millis = jumpMillis(clock().millis(), difference);

@@ -25,6 +25,7 @@ class ProcessClockTest {
 
           Instant later = world.process("later").clock().instant();
 
+          assertThat(start).isEqualTo("2030-01-01T00:00:00Z");
           assertThat(later).isEqualTo(start.plus(MINUTE));
           assertThat(first.clock().instant()).isCloseTo(later, within(601, MILLIS));
         });
