@@ -105,6 +105,30 @@ class JobFaultsSimulationTest {
         });
   }
 
+  @Test
+  void theLateOutcomeOfAPausedRunLeavesALaterRunAlone() {
+    Stage.run(
+        stage -> {
+          Instance first = stage.start("a", "01 12:00");
+          JobRun.Work work = run -> first.sleep(Duration.ofSeconds(3));
+          first.coordinator().schedule(Stage.JOB, Stage.NIGHTLY, work).runNow();
+          stage.pass(1);
+          first.process().pause(Duration.ofSeconds(30));
+          stage
+              .start("b", "01 12:00")
+              .coordinator()
+              .schedule(Stage.JOB, Stage.NIGHTLY, stage::note);
+          stage.pass(25);
+          List<String> expected = List.of("01 12:00 CUT_OFF a", "01 12:00 SUCCEEDED b");
+          assertThat(stage.history()).isEqualTo(expected);
+
+          stage.pass(30);
+
+          assertThat(stage.history()).isEqualTo(expected);
+          assertThat(stage.runs).containsExactly("01 12:00 #2");
+        });
+  }
+
   private static final class Fleet {
     final World world;
     final SimulatedCluster cluster;
