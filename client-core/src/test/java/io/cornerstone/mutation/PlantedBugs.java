@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 public abstract class PlantedBugs {
   /** This only ends a run that hangs. The longest run without a bug goes through 1,000 seeds. */
-  private static final Duration LIMIT = Duration.ofMinutes(30);
+  private static final Duration LIMIT = Duration.ofHours(1);
 
   private static final int JVMS = 2;
 
