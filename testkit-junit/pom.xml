@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.cornerstone</groupId>
     <artifactId>cornerstone-parent</artifactId>
-    <version>0.13.0-SNAPSHOT</version>
+    <version>0.13.0</version>
   </parent>
 
   <!-- Maven takes the version of the nearest dependency, and the first one of equally near ones. This POM puts the kit's JUnit one level

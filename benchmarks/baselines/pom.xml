@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.cornerstone</groupId>
     <artifactId>cornerstone-parent</artifactId>
-    <version>0.13.0-SNAPSHOT</version>
+    <version>0.13.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 

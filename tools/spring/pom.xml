@@ -8,7 +8,7 @@
        libraries of one version of Boot. The script sets boot.version and cloud.version. -->
   <groupId>io.cornerstone</groupId>
   <artifactId>cornerstone-spring-versions</artifactId>
-  <version>0.13.0-SNAPSHOT</version>
+  <version>0.13.0</version>
   <packaging>pom</packaging>
 
   <dependencyManagement>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.cornerstone</groupId>
     <artifactId>cornerstone-benchmarks-baselines</artifactId>
-    <version>0.13.0-SNAPSHOT</version>
+    <version>0.13.0</version>
   </parent>
 
   <artifactId>cornerstone-benchmarks-jetcd</artifactId>

@@ -49,7 +49,7 @@
         <dependency>
           <groupId>io.cornerstone</groupId>
           <artifactId>cornerstone-spring-boot-starter</artifactId>
-          <version>0.13.0-SNAPSHOT</version>
+          <version>0.13.0</version>
         </dependency>
       </dependencies>
     </profile>
