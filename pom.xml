@@ -6,7 +6,7 @@
 
   <groupId>io.cornerstone</groupId>
   <artifactId>cornerstone-parent</artifactId>
-  <version>0.13.0</version>
+  <version>0.14.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Cornerstone</name>
   <description>A coordination SDK for the JVM that speaks etcd's v3 API on both ends.</description>

@@ -7,7 +7,7 @@
   <!-- No parent: whoever imports this gets the versions of Cornerstone's modules, and no others. -->
   <groupId>io.cornerstone</groupId>
   <artifactId>cornerstone-bom</artifactId>
-  <version>0.13.0</version>
+  <version>0.14.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Cornerstone BOM</name>
   <description>The versions of all published modules, to be imported by an application.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.cornerstone</groupId>
     <artifactId>cornerstone-parent</artifactId>
-    <version>0.13.0</version>
+    <version>0.14.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>cornerstone-cli</artifactId>

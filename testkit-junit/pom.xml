@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.cornerstone</groupId>
     <artifactId>cornerstone-parent</artifactId>
-    <version>0.13.0</version>
+    <version>0.14.0-SNAPSHOT</version>
   </parent>
 
   <!-- Maven takes the version of the nearest dependency, and the first one of equally near ones. This POM puts the kit's JUnit one level

@@ -14,7 +14,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <kotlin.compiler.jvmTarget>25</kotlin.compiler.jvmTarget>
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
-    <cornerstone.version>0.13.0</cornerstone.version>
+    <cornerstone.version>0.14.0-SNAPSHOT</cornerstone.version>
     <!-- The folder below src. -->
     <sources>plain</sources>
   </properties>

@@ -18,7 +18,7 @@ spec:
     seccompProfile: {type: RuntimeDefault}
   containers:
     - name: recover
-      image: cornerstone:0.13.0
+      image: cornerstone:0.14.0
       args: [recover] # With a TTL above 10 s: [recover, --lock-ttl, 2m]
       securityContext:
         allowPrivilegeEscalation: false

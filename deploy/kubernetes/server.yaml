@@ -85,7 +85,7 @@ spec:
         fsGroupChangePolicy: OnRootMismatch
       containers:
         - name: cornerstone
-          image: cornerstone:0.13.0
+          image: cornerstone:0.14.0
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

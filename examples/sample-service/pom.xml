@@ -18,7 +18,7 @@
       <dependency>
         <groupId>io.cornerstone</groupId>
         <artifactId>cornerstone-bom</artifactId>
-        <version>0.13.0</version>
+        <version>0.14.0-SNAPSHOT</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

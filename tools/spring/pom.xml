@@ -8,7 +8,7 @@
        libraries of one version of Boot. The script sets boot.version and cloud.version. -->
   <groupId>io.cornerstone</groupId>
   <artifactId>cornerstone-spring-versions</artifactId>
-  <version>0.13.0</version>
+  <version>0.14.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <dependencyManagement>

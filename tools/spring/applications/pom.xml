@@ -8,7 +8,7 @@
        conditions of other libraries. tools/spring/test sets boot.version and cloud.version, and chooses the profiles. -->
   <groupId>io.cornerstone</groupId>
   <artifactId>cornerstone-spring-applications</artifactId>
-  <version>0.13.0</version>
+  <version>0.14.0-SNAPSHOT</version>
   <packaging>pom</packaging>
 
   <dependencyManagement>

@@ -49,7 +49,7 @@
         <dependency>
           <groupId>io.cornerstone</groupId>
           <artifactId>cornerstone-spring-boot-starter</artifactId>
-          <version>0.13.0</version>
+          <version>0.14.0-SNAPSHOT</version>
         </dependency>
       </dependencies>
     </profile>

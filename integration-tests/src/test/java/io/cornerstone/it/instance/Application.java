@@ -66,9 +66,8 @@ final class Application implements AutoCloseable {
     String address = pods.address(host);
     List<String> all = new ArrayList<>(List.of(flags));
     all.add("--join=" + name + ":2380");
-    if (program.equals(current())
-        && all.stream().noneMatch(flag -> flag.startsWith("--cluster-name"))) {
-      all.add("--cluster-name=" + name); // A release may run without one.
+    if (all.stream().noneMatch(flag -> flag.startsWith("--cluster-name"))) {
+      all.add("--cluster-name=" + name);
     }
     all.add("--data-dir=" + directory.resolve(disk));
     all.add("--listen-peer-urls=http://" + address + ":2380");
