@@ -30,6 +30,7 @@ import io.cornerstone.client.internal.rpc.GrpcLeases;
 import io.cornerstone.client.internal.rpc.GrpcLockService;
 import io.cornerstone.client.internal.rpc.GrpcMaintenance;
 import io.cornerstone.client.internal.rpc.GrpcTxn;
+import io.cornerstone.client.internal.transport.CallTimeout;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.watch.GrpcWatch;
 import io.cornerstone.client.internal.watch.WatchService;
@@ -49,7 +50,6 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.protocol.library.LibraryCheck;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -98,7 +98,7 @@ public final class GrpcClient implements Client, LastingData.Source {
     this.callbacks = callbacks;
     this.transport = transport;
     this.keeper = new LeaseKeeper(transport);
-    Duration timeout = config.callTimeout();
+    CallTimeout timeout = CallTimeout.byDefault(config);
     Kv storeKv = new GrpcKv(transport, timeout);
     this.watches = new WatchService(transport, storeKv);
     Keyspace store =
@@ -235,27 +235,27 @@ public final class GrpcClient implements Client, LastingData.Source {
 
   @Override
   public Cluster cluster() {
-    return new GrpcCluster(transport, config.callTimeout());
+    return new GrpcCluster(transport, CallTimeout.byDefault(config));
   }
 
   @Override
   public Maintenance maintenance() {
-    return new GrpcMaintenance(transport, config.callTimeout());
+    return new GrpcMaintenance(transport, CallTimeout.byDefault(config));
   }
 
   @Override
   public Auth auth() {
-    return new GrpcAuth(transport, config.callTimeout());
+    return new GrpcAuth(transport, CallTimeout.byDefault(config));
   }
 
   @Override
   public LockService lockService() {
-    return new GrpcLockService(transport, config.callTimeout(), prefix);
+    return new GrpcLockService(transport, CallTimeout.byDefault(config), prefix);
   }
 
   @Override
   public ElectionService electionService() {
-    return new GrpcElectionService(transport, config.callTimeout(), prefix);
+    return new GrpcElectionService(transport, CallTimeout.byDefault(config), prefix);
   }
 
   @Override

@@ -11,6 +11,14 @@ public interface Loop extends Executor {
   @Override
   void execute(Runnable task);
 
+  /**
+   * Runs a task without waiting for a long line of other tasks. Such tasks keep their order among
+   * each other. The task may be dropped once the loop has ended.
+   */
+  default void executeUrgently(Runnable task) {
+    execute(task);
+  }
+
   /** Runs a task after a delay, unless it is cancelled or the loop ends before. */
   Timer schedule(long delayNanos, Runnable task);
 

@@ -1,8 +1,5 @@
 package io.cornerstone.client.internal.env;
 
-import io.cornerstone.client.internal.callback.SerialTasks;
-import io.cornerstone.internal.text.Log;
-import io.cornerstone.protocol.batch.Wakeups;
 import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
@@ -10,27 +7,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The environment with the system's clock and threads. */
 public final class SystemSeams {
-  private static final Log LOG = Log.of(SystemSeams.class);
   private static final int BLOCKING_THREADS = 2;
-
-  /** How many tasks the loop runs before it checks its timers again. */
-  private static final int TURN_MAX = 256;
-
-  private static final long HEAP_RETRY_NANOS = 50_000_000;
 
   /** By endpoint. */
   private static final Map<String, ClientClock> REPLACED_CLOCKS = new ConcurrentHashMap<>();
@@ -77,7 +63,7 @@ public final class SystemSeams {
     return new ClientSeams(
         replaced == null ? System::nanoTime : replaced,
         replaced == null ? System::currentTimeMillis : wallMillisOf(replaced),
-        new SystemLoop(threads, () -> endIdleThreads(lookups)),
+        new SystemLoop(threads.daemons("cornerstone-client-loop"), () -> endIdleThreads(lookups)),
         lookups,
         new SplittableRandom(secure.nextLong()),
         () -> Math.max(1, secure.nextLong() & Long.MAX_VALUE),
@@ -119,106 +105,5 @@ public final class SystemSeams {
   /** Lets the threads of a lookup pool end at once. Unlike a shutdown, it rejects no late task. */
   private static void endIdleThreads(ThreadPoolExecutor pool) {
     pool.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
-  }
-
-  private static final class SystemLoop implements Loop {
-    private volatile @Nullable Thread thread;
-    private final ScheduledThreadPoolExecutor executor;
-    private final SerialTasks tasks;
-    private final Runnable onEnd;
-
-    SystemLoop(OwnThreads threads, Runnable onEnd) {
-      this.onEnd = onEnd;
-      ThreadFactory factory = threads.daemons("cornerstone-client-loop");
-      executor =
-          new ScheduledThreadPoolExecutor(
-              1, task -> thread = factory.newThread(task), new ThreadPoolExecutor.DiscardPolicy());
-      executor.setRemoveOnCancelPolicy(true);
-      // Otherwise a timer that is set during the shutdown would keep the thread alive.
-      executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-      tasks = new SerialTasks(this::run, TURN_MAX);
-    }
-
-    @Override
-    public void execute(Runnable task) {
-      tasks.execute(task);
-    }
-
-    /**
-     * Submits a run of the queue. The executor cannot end in between: only a run ends it, and there
-     * is one run at a time.
-     */
-    private void run(Runnable turn) {
-      if (executor.isShutdown()) {
-        turn.run();
-      } else {
-        Wakeups.defer(() -> executor.execute(() -> Wakeups.batch(turn)));
-      }
-    }
-
-    @Override
-    public Timer schedule(long delayNanos, Runnable task) {
-      ScheduledFuture<?> future =
-          executor.schedule(guarded(task), delayNanos, TimeUnit.NANOSECONDS);
-      return () -> future.cancel(false);
-    }
-
-    @Override
-    public Timer scheduleRepeatable(long delayNanos, Runnable task) {
-      return schedule(
-          delayNanos,
-          () -> {
-            while (!hasHadHeap(task)) {
-              LockSupport.parkNanos(HEAP_RETRY_NANOS);
-            }
-          });
-    }
-
-    private static boolean hasHadHeap(Runnable task) {
-      try {
-        task.run();
-        return true;
-      } catch (OutOfMemoryError e) {
-        return false;
-      } catch (InternalError e) {
-        if (e.getCause() instanceof OutOfMemoryError) {
-          return false; // The JDK could not link a lambda.
-        }
-        throw e;
-      }
-    }
-
-    @Override
-    public void end() {
-      CountDownLatch ended = new CountDownLatch(1);
-      execute(
-          () -> {
-            executor.shutdown();
-            executor.getQueue().clear(); // Only timers can be queued while this task runs.
-            onEnd.run();
-            ended.countDown();
-          });
-      if (Thread.currentThread() == thread) {
-        return;
-      }
-      try {
-        if (!ended.await(2, TimeUnit.SECONDS)) {
-          LOG.warn("the client loop did not end in time");
-        }
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-    }
-
-    /** Logs an exception of a task, so that it does not stop later tasks. */
-    private static Runnable guarded(Runnable task) {
-      return () -> {
-        try {
-          task.run();
-        } catch (RuntimeException | Error e) {
-          LOG.error("a task of the client loop failed", e);
-        }
-      };
-    }
   }
 }

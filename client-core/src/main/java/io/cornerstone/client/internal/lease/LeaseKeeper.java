@@ -368,6 +368,11 @@ public final class LeaseKeeper {
     }
 
     @Override
+    public boolean isUrgent() {
+      return true;
+    }
+
+    @Override
     public boolean onRefused() {
       return schedule.streamRefused(stepTime());
     }

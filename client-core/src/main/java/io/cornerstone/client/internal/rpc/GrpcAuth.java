@@ -10,6 +10,7 @@ import io.cornerstone.client.auth.NamesResult;
 import io.cornerstone.client.auth.Permission;
 import io.cornerstone.client.auth.PermissionsResult;
 import io.cornerstone.client.internal.transport.CallSpec;
+import io.cornerstone.client.internal.transport.CallTimeout;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.AuthWire;
 import io.cornerstone.client.internal.wire.ByteStrings;
@@ -54,7 +55,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** {@link Auth} over gRPC. */
-public record GrpcAuth(Transport transport, Duration timeout) implements Auth {
+public record GrpcAuth(Transport transport, CallTimeout timeout) implements Auth {
   private static final UserAddOptions NO_PASSWORD =
       UserAddOptions.newBuilder().setNoPassword(true).build();
 
@@ -249,6 +250,6 @@ public record GrpcAuth(Transport transport, Duration timeout) implements Auth {
 
   @Override
   public Auth withTimeout(Duration timeout) {
-    return new GrpcAuth(transport, requireNonNull(timeout, "timeout"));
+    return new GrpcAuth(transport, CallTimeout.hard(timeout));
   }
 }

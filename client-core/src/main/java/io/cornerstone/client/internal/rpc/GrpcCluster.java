@@ -8,6 +8,7 @@ import io.cornerstone.client.cluster.Member;
 import io.cornerstone.client.cluster.MemberAddResult;
 import io.cornerstone.client.cluster.MemberListResult;
 import io.cornerstone.client.internal.transport.CallSpec;
+import io.cornerstone.client.internal.transport.CallTimeout;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.KvWire;
 import io.cornerstone.protocol.wire.ClusterGrpc;
@@ -27,7 +28,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** {@link Cluster} over gRPC. */
-public record GrpcCluster(Transport transport, Duration timeout) implements Cluster {
+public record GrpcCluster(Transport transport, CallTimeout timeout) implements Cluster {
   private static final CallSpec<MemberListRequest, MemberListResponse, MemberListResult> LIST =
       CallSpec.read(
           ClusterGrpc.getMemberListMethod(),
@@ -90,7 +91,7 @@ public record GrpcCluster(Transport transport, Duration timeout) implements Clus
 
   @Override
   public Cluster withTimeout(Duration timeout) {
-    return new GrpcCluster(transport, requireNonNull(timeout, "timeout"));
+    return new GrpcCluster(transport, CallTimeout.hard(timeout));
   }
 
   private CompletableFuture<MemberAddResult> add(List<String> peerUrls, boolean isLearner) {

@@ -9,6 +9,7 @@ import io.cornerstone.client.election.ElectionService;
 import io.cornerstone.client.election.LeaderResult;
 import io.cornerstone.client.internal.prefix.KeyPrefix;
 import io.cornerstone.client.internal.transport.CallSpec;
+import io.cornerstone.client.internal.transport.CallTimeout;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.ByteStrings;
 import io.cornerstone.client.internal.wire.KvWire;
@@ -31,7 +32,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** {@link ElectionService} over gRPC. */
-public record GrpcElectionService(Transport transport, Duration timeout, KeyPrefix prefix)
+public record GrpcElectionService(Transport transport, CallTimeout timeout, KeyPrefix prefix)
     implements ElectionService {
   private static final CallSpec<ProclaimRequest, ProclaimResponse, Header> PROCLAIM =
       CallSpec.write(ElectionGrpc.getProclaimMethod(), a -> KvWire.header(a.getHeader()));
@@ -96,7 +97,7 @@ public record GrpcElectionService(Transport transport, Duration timeout, KeyPref
 
   @Override
   public ElectionService withTimeout(Duration timeout) {
-    return new GrpcElectionService(transport, requireNonNull(timeout, "timeout"), prefix);
+    return new GrpcElectionService(transport, CallTimeout.hard(timeout), prefix);
   }
 
   private LeaderRequest leaderRequest(Bytes name) {

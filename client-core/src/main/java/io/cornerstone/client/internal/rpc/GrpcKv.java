@@ -9,6 +9,7 @@ import io.cornerstone.client.internal.bulk.BulkPut;
 import io.cornerstone.client.internal.scan.Scan;
 import io.cornerstone.client.internal.scan.StreamedPages;
 import io.cornerstone.client.internal.transport.CallSpec;
+import io.cornerstone.client.internal.transport.CallTimeout;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.KvWire;
 import io.cornerstone.client.internal.wire.TxnWire;
@@ -43,7 +44,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * @param hasNoStreams whether a server has answered that it does not support RangeStream
  */
-public record GrpcKv(Transport transport, Duration timeout, AtomicBoolean hasNoStreams)
+public record GrpcKv(Transport transport, CallTimeout timeout, AtomicBoolean hasNoStreams)
     implements Kv {
   private static final CallSpec<PutRequest, PutResponse, PutResult> PUT =
       CallSpec.write(KVGrpc.getPutMethod(), KvWire::putResult);
@@ -52,7 +53,7 @@ public record GrpcKv(Transport transport, Duration timeout, AtomicBoolean hasNoS
   private static final CallSpec<TxnRequest, TxnResponse, Header> BATCH =
       CallSpec.write(KVGrpc.getTxnMethod(), answer -> KvWire.header(answer.getHeader()));
 
-  public GrpcKv(Transport transport, Duration timeout) {
+  public GrpcKv(Transport transport, CallTimeout timeout) {
     this(transport, timeout, new AtomicBoolean());
   }
 
@@ -64,7 +65,7 @@ public record GrpcKv(Transport transport, Duration timeout, AtomicBoolean hasNoS
   @Override
   public Flow.Publisher<KeyValue> scan(KeyRange range, ScanOptions options) {
     return Scan.publisher(
-        () -> new StreamedPages(transport, timeout, paged()::page, hasNoStreams),
+        () -> new StreamedPages(transport, timeout.duration(), paged()::page, hasNoStreams),
         requireNonNull(range, "range"),
         requireNonNull(options, "options"));
   }
@@ -99,12 +100,12 @@ public record GrpcKv(Transport transport, Duration timeout, AtomicBoolean hasNoS
       List<Map.Entry<Bytes, Bytes>> batch, PutOptions options) {
     if (batch.size() == 1) { // The largest value that fits into a put is too large for a txn.
       PutRequest put = KvWire.put(batch.get(0).getKey(), batch.get(0).getValue(), options);
-      return transport.callOnLoop(BATCH_OF_ONE, put, timeout);
+      return transport.callPart(BATCH_OF_ONE, put, timeout, 0);
     }
     List<Op> puts =
         batch.stream().<Op>map(entry -> Op.put(entry.getKey(), entry.getValue(), options)).toList();
-    return transport.callOnLoop(
-        BATCH, TxnWire.request(new Op.Nested(List.of(), puts, List.of())), timeout);
+    return transport.callPart(
+        BATCH, TxnWire.request(new Op.Nested(List.of(), puts, List.of())), timeout, 0);
   }
 
   @Override
@@ -128,6 +129,6 @@ public record GrpcKv(Transport transport, Duration timeout, AtomicBoolean hasNoS
 
   @Override
   public Kv withTimeout(Duration timeout) {
-    return new GrpcKv(transport, requireNonNull(timeout, "timeout"), hasNoStreams);
+    return new GrpcKv(transport, CallTimeout.hard(timeout), hasNoStreams);
   }
 }

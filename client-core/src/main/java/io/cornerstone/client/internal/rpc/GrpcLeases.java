@@ -7,6 +7,7 @@ import io.cornerstone.client.Header;
 import io.cornerstone.client.internal.callback.ClientFuture;
 import io.cornerstone.client.internal.lease.LeaseKeeper;
 import io.cornerstone.client.internal.transport.CallSpec;
+import io.cornerstone.client.internal.transport.CallTimeout;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.ByteStrings;
 import io.cornerstone.client.internal.wire.KvWire;
@@ -33,12 +34,13 @@ import io.cornerstone.protocol.wire.LeaseTimeToLiveResponse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** {@link Leases} over gRPC. */
-public record GrpcLeases(Transport transport, LeaseKeeper keeper, Duration timeout)
+public record GrpcLeases(Transport transport, LeaseKeeper keeper, CallTimeout timeout)
     implements Leases {
   private static final CallSpec<LeaseGrantRequest, LeaseGrantResponse, GrantResult> GRANT =
       CallSpec.write(LeaseGrpc.getLeaseGrantMethod(), GrpcLeases::granted);
@@ -108,7 +110,7 @@ public record GrpcLeases(Transport transport, LeaseKeeper keeper, Duration timeo
     if (requireNonNull(ttl, "ttl").compareTo(TimeLimits.TTL_MAX) > 0) {
       return tooLong(ttl);
     }
-    long sentAt = keeper.now();
+    AtomicLong sentAt = new AtomicLong();
     Claim claim = new Claim();
     LeaseGrantRequest request = grantRequest(randomId(), ttl);
     CallSpec<LeaseGrantRequest, LeaseGrantResponse, KeepAlive> spec =
@@ -116,8 +118,9 @@ public record GrpcLeases(Transport transport, LeaseKeeper keeper, Duration timeo
             request,
             grant ->
                 claim.made(
-                    keeper.keepGranted(grant.id(), sentAt, grant.ttl().toNanos(), listener)));
-    ClientFuture<KeepAlive> future = transport.call(spec, request, timeout);
+                    keeper.keepGranted(grant.id(), sentAt.get(), grant.ttl().toNanos(), listener)));
+    ClientFuture<KeepAlive> future =
+        transport.call(spec, request, timeout, () -> sentAt.set(keeper.now()));
     CompletableFuture<KeepAlive> unused =
         future.whenComplete((handle, failure) -> claim.settled(handle));
     return future;
@@ -125,7 +128,7 @@ public record GrpcLeases(Transport transport, LeaseKeeper keeper, Duration timeo
 
   @Override
   public Leases withTimeout(Duration timeout) {
-    return new GrpcLeases(transport, keeper, requireNonNull(timeout, "timeout"));
+    return new GrpcLeases(transport, keeper, CallTimeout.hard(timeout));
   }
 
   /** Closes a handle that was created while the caller cancelled the future. */

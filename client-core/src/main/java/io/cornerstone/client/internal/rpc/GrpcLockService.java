@@ -6,6 +6,7 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Header;
 import io.cornerstone.client.internal.prefix.KeyPrefix;
 import io.cornerstone.client.internal.transport.CallSpec;
+import io.cornerstone.client.internal.transport.CallTimeout;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.ByteStrings;
 import io.cornerstone.client.internal.wire.KvWire;
@@ -21,7 +22,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** {@link LockService} over gRPC. */
-public record GrpcLockService(Transport transport, Duration timeout, KeyPrefix prefix)
+public record GrpcLockService(Transport transport, CallTimeout timeout, KeyPrefix prefix)
     implements LockService {
   private static final CallSpec<UnlockRequest, UnlockResponse, Header> UNLOCK =
       CallSpec.write(LockGrpc.getUnlockMethod(), a -> KvWire.header(a.getHeader()));
@@ -54,6 +55,6 @@ public record GrpcLockService(Transport transport, Duration timeout, KeyPrefix p
 
   @Override
   public LockService withTimeout(Duration timeout) {
-    return new GrpcLockService(transport, requireNonNull(timeout, "timeout"), prefix);
+    return new GrpcLockService(transport, CallTimeout.hard(timeout), prefix);
   }
 }

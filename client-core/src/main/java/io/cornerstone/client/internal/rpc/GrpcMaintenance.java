@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Header;
 import io.cornerstone.client.internal.transport.CallSpec;
+import io.cornerstone.client.internal.transport.CallTimeout;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.KvWire;
 import io.cornerstone.client.internal.wire.MaintenanceWire;
@@ -39,7 +40,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** {@link Maintenance} over gRPC. */
-public record GrpcMaintenance(Transport transport, Duration timeout) implements Maintenance {
+public record GrpcMaintenance(Transport transport, CallTimeout timeout) implements Maintenance {
   private static final CallSpec<StatusRequest, StatusResponse, StatusResult> STATUS =
       CallSpec.read(MaintenanceGrpc.getStatusMethod(), MaintenanceWire::status);
   private static final CallSpec<AlarmRequest, AlarmResponse, AlarmsResult> ALARMS =
@@ -67,7 +68,10 @@ public record GrpcMaintenance(Transport transport, Duration timeout) implements 
   @Override
   public CompletableFuture<StatusResult> status(String endpoint) {
     return transport.callAt(
-        requireNonNull(endpoint, "endpoint"), STATUS, StatusRequest.getDefaultInstance(), timeout);
+        requireNonNull(endpoint, "endpoint"),
+        STATUS,
+        StatusRequest.getDefaultInstance(),
+        timeout.duration());
   }
 
   @Override
@@ -95,26 +99,31 @@ public record GrpcMaintenance(Transport transport, Duration timeout) implements 
         requireNonNull(endpoint, "endpoint"),
         DEFRAGMENT,
         DefragmentRequest.getDefaultInstance(),
-        timeout);
+        timeout.duration());
   }
 
   @Override
   public CompletableFuture<HashResult> hash(String endpoint) {
     return transport.callAt(
-        requireNonNull(endpoint, "endpoint"), HASH, HashRequest.getDefaultInstance(), timeout);
+        requireNonNull(endpoint, "endpoint"),
+        HASH,
+        HashRequest.getDefaultInstance(),
+        timeout.duration());
   }
 
   @Override
   public CompletableFuture<HashResult> hashKv(String endpoint, long revision) {
     HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
-    return transport.callAt(requireNonNull(endpoint, "endpoint"), HASH_KV, request, timeout);
+    return transport.callAt(
+        requireNonNull(endpoint, "endpoint"), HASH_KV, request, timeout.duration());
   }
 
   @Override
   public CompletableFuture<Header> moveLeader(long memberId) {
     MoveLeaderRequest request = MoveLeaderRequest.newBuilder().setTargetID(memberId).build();
     return leader(transport.endpoints())
-        .thenCompose(endpoint -> transport.callAt(endpoint, MOVE_LEADER, request, timeout));
+        .thenCompose(
+            endpoint -> transport.callAt(endpoint, MOVE_LEADER, request, timeout.duration()));
   }
 
   /** The first endpoint whose member is the leader. Members that do not answer are skipped. */
@@ -136,13 +145,16 @@ public record GrpcMaintenance(Transport transport, Duration timeout) implements 
 
   @Override
   public CompletableFuture<SnapshotResult> snapshot(Path file) {
-    return SnapshotFile.save(transport, null, requireNonNull(file, "file"), timeout);
+    return SnapshotFile.save(transport, null, requireNonNull(file, "file"), timeout.duration());
   }
 
   @Override
   public CompletableFuture<SnapshotResult> snapshot(String endpoint, Path file) {
     return SnapshotFile.save(
-        transport, requireNonNull(endpoint, "endpoint"), requireNonNull(file, "file"), timeout);
+        transport,
+        requireNonNull(endpoint, "endpoint"),
+        requireNonNull(file, "file"),
+        timeout.duration());
   }
 
   @Override
@@ -164,7 +176,7 @@ public record GrpcMaintenance(Transport transport, Duration timeout) implements 
 
   @Override
   public Maintenance withTimeout(Duration timeout) {
-    return new GrpcMaintenance(transport, requireNonNull(timeout, "timeout"));
+    return new GrpcMaintenance(transport, CallTimeout.hard(timeout));
   }
 
   private static DowngradeRequest downgrade(DowngradeAction action, String version) {

@@ -2,6 +2,7 @@ package io.cornerstone.client.internal.rpc;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.internal.transport.CallTimeout;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** {@link Txn} over gRPC. */
-public record GrpcTxn(Transport transport, Duration timeout, Op.Nested content) implements Txn {
+public record GrpcTxn(Transport transport, CallTimeout timeout, Op.Nested content) implements Txn {
   @Override
   public Txn when(List<? extends Compare> compares) {
     return with(content.when(requireNonNull(compares, "compares")));
@@ -30,7 +31,7 @@ public record GrpcTxn(Transport transport, Duration timeout, Op.Nested content) 
 
   @Override
   public Txn withTimeout(Duration timeout) {
-    return new GrpcTxn(transport, requireNonNull(timeout, "timeout"), content);
+    return new GrpcTxn(transport, CallTimeout.hard(timeout), content);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.cornerstone.client.internal.scan.AppliedTxn;
 import io.cornerstone.client.internal.scan.JoinBudget;
 import io.cornerstone.client.internal.scan.PagedRead;
 import io.cornerstone.client.internal.transport.CallSpec;
+import io.cornerstone.client.internal.transport.CallTimeout;
 import io.cornerstone.client.internal.transport.Transport;
 import io.cornerstone.client.internal.wire.KvWire;
 import io.cornerstone.client.internal.wire.TxnWire;
@@ -23,14 +24,13 @@ import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.protocol.wire.RangeResponse;
 import io.cornerstone.protocol.wire.TxnRequest;
 import io.cornerstone.protocol.wire.TxnResponse;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** Sends the calls whose result can be read in pages if the response is too large. */
-record PagedCalls(Transport transport, Duration timeout) {
+record PagedCalls(Transport transport, CallTimeout timeout) {
   private static final CallSpec<RangeRequest, RangeResponse, GetResult> GET =
       CallSpec.read(KVGrpc.getRangeMethod(), KvWire::getResult);
   private static final CallSpec<TxnRequest, TxnResponse, TxnResult> TXN =
@@ -128,17 +128,17 @@ record PagedCalls(Transport transport, Duration timeout) {
   private record Parts(Transport transport, long deadlineNanos) implements PagedRead.Source {
     @Override
     public CompletableFuture<GetResult> get(KeyRange range, GetOptions options) {
-      return transport.callOnLoop(GET, KvWire.range(range, options), left(), options.revision());
+      return transport.callPart(GET, KvWire.range(range, options), left(), options.revision());
     }
 
     @Override
     public CompletableFuture<TxnResult> txn(Op.Nested txn) {
-      return transport.callOnLoop(TXN, TxnWire.request(txn), left());
+      return transport.callPart(TXN, TxnWire.request(txn), left(), 0);
     }
 
     @Override
     public void afterPause(int attempts, Runnable task) {
-      transport.afterPause(attempts, left(), task);
+      transport.afterPause(attempts, left().duration(), task);
     }
 
     @Override
@@ -146,8 +146,8 @@ record PagedCalls(Transport transport, Duration timeout) {
       return transport.history().current();
     }
 
-    private Duration left() {
-      return Duration.ofNanos(deadlineNanos - transport.seams().clock().nanos());
+    private CallTimeout left() {
+      return transport.until(deadlineNanos);
     }
   }
 }

@@ -10,7 +10,9 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import java.net.SocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -46,6 +48,8 @@ public final class Endpoint {
 
   /** The current channel, a candidate, and earlier ones that may still have calls. */
   private final List<ManagedChannel> channels = new CopyOnWriteArrayList<>();
+
+  private final Map<CallKind, CallWindow> windows = new ConcurrentHashMap<>();
 
   /**
    * The consecutive failures since the last success.
@@ -115,6 +119,11 @@ public final class Endpoint {
 
   ManagedChannel channel() {
     return connection.channel();
+  }
+
+  CallWindow window(CallKind kind) {
+    CallWindow known = windows.get(kind); // Unlike the call below, this never takes a lock.
+    return known != null ? known : windows.computeIfAbsent(kind, _ -> new CallWindow());
   }
 
   /** The connection for new calls. */

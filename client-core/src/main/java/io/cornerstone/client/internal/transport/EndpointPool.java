@@ -329,6 +329,22 @@ final class EndpointPool {
     return all.get(0).address() instanceof Address.Local;
   }
 
+  /** Whether a member in this JVM gets the calls. */
+  boolean prefersLocal() {
+    List<Endpoint> all = endpoints;
+    return !all.isEmpty() && hasLocal(all) && all.get(0).isConnected() && !all.get(0).isAvoided();
+  }
+
+  /** The endpoints that take a call for which the picked one has no room. */
+  List<Endpoint> alternativesTo(Endpoint picked) {
+    return size() == 1 || picked.address() instanceof Address.Local
+        ? List.of()
+        : usable().stream()
+            .filter(one -> one != picked && !one.isAvoided())
+            .filter(one -> !(one.address() instanceof Address.Local))
+            .toList();
+  }
+
   boolean hasHealthy() {
     return usable().stream().anyMatch(endpoint -> !endpoint.isAvoided());
   }

@@ -68,7 +68,7 @@ final class MemberSync {
 
   private void ask() {
     whenDone(
-        transport.call(LIST, request(true), transport.config().callTimeout()),
+        transport.call(LIST, request(true), CallTimeout.byDefault(transport.config())),
         (answer, failure) -> {
           if (answer != null) {
             consider(answer);

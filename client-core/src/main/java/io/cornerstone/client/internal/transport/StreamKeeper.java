@@ -67,6 +67,11 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       onLost();
     }
 
+    /** Whether the events overtake the other tasks of the loop. Called on any thread. */
+    default boolean isUrgent() {
+      return false;
+    }
+
     /** The error with which a message refuses one request; empty for all other messages. */
     default Optional<EtcdError> refusalIn(P message) {
       return Optional.empty();
@@ -429,7 +434,7 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       long bytes = (long) message.getSerializedSize() + OVERHEAD_BYTES;
       boolean isFull = waitingBytes.addAndGet(bytes) > WAITING_BYTES_MAX;
       Runnable delivery = () -> handle(message, bytes, isFull);
-      transport.seams().loop().execute(() -> arrived(message, delivery));
+      onLoop(() -> arrived(message, delivery));
       if (!isFull) {
         call.request(1);
       }
@@ -452,7 +457,15 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     @Override
     public void onClose(Status status, Metadata trailers) {
       Failure failure = Statuses.streamLoss(endpoint, mark.isSent(), status);
-      transport.seams().loop().execute(() -> lost(this, failure));
+      onLoop(() -> lost(this, failure));
+    }
+
+    private void onLoop(Runnable event) {
+      if (handler.isUrgent()) {
+        transport.seams().loop().executeUrgently(event);
+      } else {
+        transport.seams().loop().execute(event);
+      }
     }
   }
 }

@@ -36,7 +36,7 @@ public final class Transport {
   private final Observers observers;
   private final BackoffPolicy backoff;
   private final Deadlines deadlines;
-  private final OpenCalls openCalls;
+  private final CallLines lines = new CallLines(this);
   private final EndpointPool pool;
   private final Discovery discovery;
   private final MemberSync memberSync;
@@ -61,7 +61,6 @@ public final class Transport {
     this.callbacks = callbacks;
     this.observers = new Observers(callbacks);
     this.deadlines = new Deadlines(seams.clock(), seams.loop());
-    this.openCalls = new OpenCalls(seams.clock());
     this.backoff = new BackoffPolicy(config.backoffFirst(), config.backoffMax(), seams.random());
     this.pauses = new Pauses(seams.loop());
     this.pool =
@@ -106,23 +105,39 @@ public final class Transport {
     }
   }
 
-  /** Calls any one endpoint, with retries. */
-  public <Q, P, R> ClientFuture<R> call(CallSpec<Q, P, R> spec, Q request, Duration timeout) {
+  /** Calls any one endpoint, with retries. In a burst, the call waits in a {@link CallLine}. */
+  public <Q, P, R> ClientFuture<R> call(CallSpec<Q, P, R> spec, Q request, CallTimeout timeout) {
     return call(spec, request, timeout, 0);
   }
 
   /** Calls any one endpoint. A {@code CompactedException} reports the given revision. */
   public <Q, P, R> ClientFuture<R> call(
-      CallSpec<Q, P, R> spec, Q request, Duration timeout, long revision) {
-    return new UnaryCall<>(this, pool, spec, request, revision).start(timeout);
+      CallSpec<Q, P, R> spec, Q request, CallTimeout timeout, long revision) {
+    return new UnaryCall<>(this, pool, spec, request, revision).startInLine(timeout);
+  }
+
+  /**
+   * Calls any one endpoint, and tells from when on the request can have had an effect.
+   *
+   * @param beforeSending runs before each attempt, until one may have been applied
+   */
+  public <Q, P, R> ClientFuture<R> call(
+      CallSpec<Q, P, R> spec, Q request, CallTimeout timeout, Runnable beforeSending) {
+    return new UnaryCall<>(this, pool, spec, request, 0)
+        .beforeSending(beforeSending)
+        .startInLine(timeout);
   }
 
   /** Calls any one endpoint, and lets a fallback take over if the response is too large. */
   public <Q, P, R> ClientFuture<R> call(
-      CallSpec<Q, P, R> spec, Q request, Duration timeout, long revision, Fallback<R> ifTooLarge) {
+      CallSpec<Q, P, R> spec,
+      Q request,
+      CallTimeout timeout,
+      long revision,
+      Fallback<R> ifTooLarge) {
     return new UnaryCall<>(this, pool, spec, request, revision)
         .ifTooLarge(ifTooLarge)
-        .start(timeout);
+        .startInLine(timeout);
   }
 
   /** Gets the result of a call in another way. */
@@ -132,19 +147,20 @@ public final class Transport {
   }
 
   /**
-   * Makes a call for the client itself. It completes on the client loop, so user code that blocks
-   * the callback executor does not delay it.
+   * Makes a call for the client itself. It waits in no line, and completes on the client loop, so
+   * user code that blocks the callback executor does not delay it.
    */
   public <Q, P, R> ClientFuture<R> callOnLoop(CallSpec<Q, P, R> spec, Q request, Duration timeout) {
-    return callOnLoop(spec, request, timeout, 0);
+    return new UnaryCall<>(this, pool, spec, request, 0).onLoop().start(timeout);
   }
 
   /**
-   * Makes a call for the client itself. A {@code CompactedException} reports the given revision.
+   * Makes one of several calls that serve one call of the user. It waits in a line, and completes
+   * on the client loop. A {@code CompactedException} reports the given revision.
    */
-  public <Q, P, R> ClientFuture<R> callOnLoop(
-      CallSpec<Q, P, R> spec, Q request, Duration timeout, long revision) {
-    return new UnaryCall<>(this, pool, spec, request, revision).onLoop().start(timeout);
+  public <Q, P, R> ClientFuture<R> callPart(
+      CallSpec<Q, P, R> spec, Q request, CallTimeout timeout, long revision) {
+    return new UnaryCall<>(this, pool, spec, request, revision).onLoop().startInLine(timeout);
   }
 
   /** Runs a task on the client loop after the pause of a retry, or when the client is closed. */
@@ -167,18 +183,23 @@ public final class Transport {
    * server that demands a user gets the call again with a token.
    */
   public <Q, P, R> CompletableFuture<R> callForIssuer(
-      CallSpec<Q, P, R> spec, Q request, Duration timeout) {
+      CallSpec<Q, P, R> spec, Q request, CallTimeout timeout) {
     if (config.tokenSupplier().isEmpty()) {
       return call(spec, request, timeout);
     }
-    long deadline = seams.clock().nanos() + TimeLimits.nanos(timeout);
+    long deadline = seams.clock().nanos() + TimeLimits.nanos(timeout.duration());
     return new UnaryCall<>(this, pool, spec, request, 0)
-        .startWithoutToken(timeout)
+        .startWithoutToken(timeout.duration())
         .exceptionallyCompose(
             failure ->
                 Tokens.demandsUser(failure)
-                    ? call(spec, request, Duration.ofNanos(deadline - seams.clock().nanos()))
+                    ? call(spec, request, until(deadline))
                     : ParkingFuture.failedFuture(failure));
+  }
+
+  /** The timeout that ends at this time of the client's clock. */
+  public CallTimeout until(long deadlineNanos) {
+    return CallTimeout.hard(Duration.ofNanos(deadlineNanos - seams.clock().nanos()));
   }
 
   /** Calls the member at this endpoint only. */
@@ -349,8 +370,8 @@ public final class Transport {
     return deadlines;
   }
 
-  OpenCalls openCalls() {
-    return openCalls;
+  CallLines lines() {
+    return lines;
   }
 
   BackoffPolicy backoff() {
@@ -379,6 +400,7 @@ public final class Transport {
    */
   public void close() {
     closed = true;
+    lines.close();
     seams
         .loop()
         .execute(

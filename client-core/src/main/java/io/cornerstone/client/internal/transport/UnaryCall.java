@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +33,11 @@ import org.jspecify.annotations.Nullable;
  * 4 s and members that do not answer, a read waits 2 s for the first member, and 1 s for the
  * second. An ordinary write waits the whole 4 s for the first.
  *
- * <p>The first attempt starts on the caller's thread, later ones on the client loop. Only one
- * attempt runs at a time and starts the next, so the fields need no lock.
+ * <p>The first attempt starts on the caller's thread, unless the call must wait in its {@link
+ * CallLine}. Later ones start on the client loop. Only one attempt runs at a time and starts the
+ * next, so the fields need no lock.
  */
-final class UnaryCall<Q, P, R> {
+final class UnaryCall<Q, P, R> implements CallLine.Call {
   /**
    * The time that an attempt should have at least. The halving stops here, and the pauses after an
    * overload or a rejected token leave up to this much before the deadline. A shorter time would
@@ -63,9 +63,10 @@ final class UnaryCall<Q, P, R> {
   private final CallSpec<Q, P, R> spec;
   private final Q request;
   private final long revision;
-  private final AtomicBoolean hasEnded = new AtomicBoolean();
   private ClientFuture<R> future; // Not replaced after the start.
   private Transport.@Nullable Fallback<R> ifTooLarge;
+  private @Nullable Runnable beforeSending;
+  private CallLine.@Nullable Ticket ticket; // Not replaced after the start.
 
   private volatile @Nullable Attempt<Q, P> current;
   private volatile boolean abandoned;
@@ -93,12 +94,41 @@ final class UnaryCall<Q, P, R> {
     this.future = new ClientFuture<>(transport.callbacks());
   }
 
-  ClientFuture<R> start(Duration timeout) {
+  /** Starts the call when there is room for it. One that blocks on purpose needs none. */
+  ClientFuture<R> startInLine(CallTimeout timeout) {
+    if (spec.waits()) {
+      return start(timeout.duration());
+    }
+    begin(timeout.duration());
+    int bytes = request instanceof MessageLite message ? message.getSerializedSize() : 0;
+    CallLine line = transport.lines().of(CallKind.of(spec, request, timeout));
+    ticket = line.new Ticket(this, bytes, timeoutNanos, deadline);
+    ticket.enter();
+    return future;
+  }
+
+  @Override
+  public void send(@Nullable Endpoint endpoint, long deadline) {
+    this.deadline = deadline;
+    attempt(endpoint);
+  }
+
+  @Override
+  public void refuse(Failure failure) {
+    wasDeferred = true;
+    fail(failure, null);
+  }
+
+  private void begin(Duration timeout) {
     timeoutNanos = TimeLimits.nanos(timeout);
     deadline = now() + timeoutNanos;
     future.onAbandoned(this::abandon);
     observe();
-    transport.openCalls().started();
+  }
+
+  /** Starts the call at once. */
+  ClientFuture<R> start(Duration timeout) {
+    begin(timeout);
     if (spec.waits()) {
       transport
           .seams()
@@ -113,6 +143,12 @@ final class UnaryCall<Q, P, R> {
   /** Sets what happens if the response is too large. Called before the start. */
   UnaryCall<Q, P, R> ifTooLarge(Transport.Fallback<R> fallback) {
     ifTooLarge = fallback;
+    return this;
+  }
+
+  /** Sets what runs before each attempt, until one may have been applied. */
+  UnaryCall<Q, P, R> beforeSending(Runnable action) {
+    beforeSending = action;
     return this;
   }
 
@@ -153,14 +189,14 @@ final class UnaryCall<Q, P, R> {
   }
 
   /** This is no stage of the future, since that would keep a waiting thread from completing it. */
-  private void countEnd() {
-    if (!hasEnded.getAndSet(true)) {
-      transport.openCalls().ended();
+  private void leaveLine(CallLine.End end) {
+    if (ticket != null) {
+      ticket.leave(end);
     }
   }
 
   private void abandon() {
-    countEnd();
+    leaveLine(CallLine.End.CANCELLED);
     abandoned = true;
     Attempt<Q, P> running = current;
     if (running != null) {
@@ -169,6 +205,10 @@ final class UnaryCall<Q, P, R> {
   }
 
   private void attempt() {
+    attempt(null);
+  }
+
+  private void attempt(@Nullable Endpoint chosen) {
     long left = deadline - now();
     if (left <= 0) {
       fail(
@@ -183,11 +223,12 @@ final class UnaryCall<Q, P, R> {
       Prerequisites.await(transport, pool, !withoutToken, left, this::prepared);
       return;
     }
-    // Not at the first refusal: another member may be frozen, which leaves a write indeterminate.
-    Endpoint endpoint =
-        wasRefusedAsBusy && left <= timeoutNanos / 2 ? pool.pick(attempts) : pool.pick();
+    Endpoint endpoint = chosen != null ? chosen : pick(left);
     if (Redial.defers(endpoint, left, this::resumeAfterRedial)) {
       return;
+    }
+    if (beforeSending != null && unknown == null) {
+      beforeSending.run();
     }
     String token = withoutToken ? null : transport.tokens().current();
     Attempt<Q, P> attempt =
@@ -201,6 +242,11 @@ final class UnaryCall<Q, P, R> {
     if (abandoned) {
       attempt.cancel();
     }
+  }
+
+  private Endpoint pick(long left) {
+    // Not at the first refusal: another member may be frozen, which leaves a write indeterminate.
+    return wasRefusedAsBusy && left <= timeoutNanos / 2 ? pool.pick(attempts) : pool.pick();
   }
 
   /** Runs on the client loop. */
@@ -345,7 +391,7 @@ final class UnaryCall<Q, P, R> {
 
   /** The result of a write that another cluster has applied cannot be read from ours. */
   private void fallBack(Transport.Fallback<R> fallback, Failure refusal, Endpoint endpoint) {
-    countEnd(); // The fallback makes calls of its own.
+    leaveLine(CallLine.End.ANSWERED); // The fallback makes calls of its own.
     Runnable start = () -> fallback.start(future, deadline, exception(refusal, endpoint));
     if (spec.isWrite() && pool.size() > 1) {
       transport.history().applied(request);
@@ -401,7 +447,7 @@ final class UnaryCall<Q, P, R> {
     if (repeat == null || unknown == null || failure.error() != repeat.refusal()) {
       return false;
     }
-    countEnd();
+    leaveLine(CallLine.End.ANSWERED);
     future.succeed(repeat.result().get());
     return true;
   }
@@ -432,12 +478,13 @@ final class UnaryCall<Q, P, R> {
       fail(Failure.of(true, StatusCode.INTERNAL, "invalid answer: " + e), endpoint);
       return;
     }
-    countEnd();
+    leaveLine(CallLine.End.ANSWERED);
     future.succeed(result);
   }
 
   private void fail(Failure failure, @Nullable Endpoint endpoint) {
-    countEnd();
+    boolean isAnswer = !failure.mayRetry(false) && !failure.isOverload();
+    leaveLine(isAnswer ? CallLine.End.ANSWERED : CallLine.End.UNANSWERED);
     future.fail(exception(failure, endpoint));
   }
 

@@ -45,7 +45,7 @@ class AnswerErrorIT {
   void failsACall() {
     CallSpec<RangeRequest, ?, String> spec =
         CallSpec.read(KVGrpc.getRangeMethod(), answer -> throwError());
-    fails(transport.call(spec, REQUEST, Duration.ofSeconds(20)));
+    fails(transport.call(spec, REQUEST, CallTimeout.hard(Duration.ofSeconds(20))));
   }
 
   @Test
