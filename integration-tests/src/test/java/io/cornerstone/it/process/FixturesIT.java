@@ -82,7 +82,10 @@ class FixturesIT {
     "0.11.0, snapshot.db",
     "0.12.0, stopped",
     "0.12.0, killed",
-    "0.12.0, snapshot.db"
+    "0.12.0, snapshot.db",
+    "0.13.0, stopped",
+    "0.13.0, killed",
+    "0.13.0, snapshot.db"
   })
   void opensWhatAReleaseWrote(String version, String name) throws Exception {
     Path data = dataDir(version + ".zip", name, Program.CURRENT);
@@ -97,7 +100,8 @@ class FixturesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0"})
+  @ValueSource(
+      strings = {"0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0"})
   void readsTheRestoreMarksOfARelease(String version) throws Exception {
     Path restored = dataDir(version + "-restored.zip", "restored", Program.CURRENT);
     Path founded = dataDir(version + ".zip", "stopped", Program.CURRENT);
@@ -129,7 +133,7 @@ class FixturesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0"})
+  @ValueSource(strings = {"0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0"})
   void keepsRefusingTheMemberThatAReleaseHasRefused(String version) throws IOException {
     Path refused = dataDir(version + "-refused.zip", "refused", Program.CURRENT);
     InitialCluster same = RefusalFixture.cluster(dir, "etcd-cluster");
@@ -143,7 +147,7 @@ class FixturesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0"})
+  @ValueSource(strings = {"0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0"})
   void readsTheWaitNoteOfARelease(String version) throws Exception {
     Path data = dataDir(version + "-waiting.zip", "waiting", Program.CURRENT);
     try (ClusterInstance instance = InstanceFixture.start(data, TestPorts.some(1).get(0))) {

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ValueSource(
     strings = {
       "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0",
-      "0.12.0"
+      "0.12.0", "0.13.0"
     })
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

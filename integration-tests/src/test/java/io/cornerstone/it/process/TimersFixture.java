@@ -24,7 +24,7 @@ import java.util.concurrent.CountDownLatch;
 
 /**
  * The part of the {@link InstanceFixture} with timers, a traced item, failing partitions and
- * converted checkpoints. It runs on the jar of a release, so it may use only the API of 0.4.0.
+ * converted checkpoints. It runs on the jar of a release, so it may use only the API of 0.13.0.
  */
 final class TimersFixture {
   static final Instant PAST = Instant.parse("2020-01-01T00:00:00Z");
@@ -43,6 +43,9 @@ final class TimersFixture {
             .withInterceptor(new Tracer());
     Coordinator coordinator = Coordinator.of(client, options);
     setTimers(coordinator.timers("reminders", Codec.UTF8));
+    CoordinatedTimers<String> paused = coordinator.timers("paused", Codec.UTF8);
+    paused.set("holiday", Schedule.at(PAST), "greet");
+    paused.pause("holiday");
     coordinator.queue("traced", Codec.UTF8).put("order 7");
     convertCheckpoints(coordinator);
     // A conversion stores its progress only between the transactions of very many partitions.

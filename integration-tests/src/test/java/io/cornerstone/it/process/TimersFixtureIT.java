@@ -37,7 +37,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Continues the {@link TimersFixture} of each release with today's instance and recipes. */
 @ParameterizedClass
 @ValueSource(
-    strings = {"0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0"})
+    strings = {
+      "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0", "0.12.0", "0.13.0"
+    })
 @Timeout(120)
 class TimersFixtureIT {
   private static CompletableFuture<String> traceOfItem;
@@ -47,7 +49,11 @@ class TimersFixtureIT {
 
   @TempDir private static Path dir;
 
-  TimersFixtureIT(String unusedVersion) {}
+  private final String version;
+
+  TimersFixtureIT(String version) {
+    this.version = version;
+  }
 
   @BeforeParameterizedClassInvocation
   static void open(String version) throws Exception {
@@ -88,6 +94,21 @@ class TimersFixtureIT {
     assertThat(runs.take()).isEqualTo("overdue: pay");
     assertThat(timers.replay("dead")).isTrue();
     assertThat(runs.take()).isEqualTo("dead: to nobody");
+  }
+
+  @Test
+  void aPausedTimerStaysPaused() throws Exception {
+    CoordinatedTimers<String> timers = coordinator.timers("paused", Codec.UTF8);
+    if (Integer.parseInt(version.split("\\.", -1)[1]) < 13) {
+      assertThat(timers.get("holiday")).as("older fixtures have none").isEmpty();
+      return;
+    }
+    assertThat(timers.get("holiday").orElseThrow().isPaused()).isTrue();
+
+    BlockingQueue<String> runs = new LinkedBlockingQueue<>();
+    timers.onDue(1, timer -> runs.add(timer.payload()));
+    assertThat(timers.resume("holiday")).isTrue();
+    assertThat(runs.take()).isEqualTo("greet");
   }
 
   @Test
