@@ -33,6 +33,10 @@ import java.util.concurrent.CompletableFuture;
  * ClientConfig#callTimeout()}, or that of {@code withTimeout}. Cancelling the returned future also
  * cancels the call at the server. For a write, the outcome is then unknown.
  *
+ * <p><b>Bursts.</b> The client limits the calls that it has on the wire, and the others wait inside
+ * it. The default timeout of a waiting call starts again whenever the cluster answers a call of the
+ * same kind; that of {@code withTimeout} does not. A call that fails while it waits had no effect.
+ *
  * <p><b>Failures.</b> Futures fail with {@link EtcdException}, which says whether a write may have
  * been applied. The client retries reads, and requests that were never sent, at other endpoints. It
  * never repeats a write that may have been applied. A request that a member refuses as one of too

@@ -238,7 +238,10 @@ public final class ClientConfig {
     return withEndpoints(all);
   }
 
-  /** Sets the deadline of calls without a timeout of their own, retries included. Default: 5 s. */
+  /**
+   * Sets the deadline of calls without a timeout of their own, retries included. It does not pass
+   * while a call waits behind others that the cluster answers. Default: 5 s.
+   */
   public ClientConfig withCallTimeout(Duration callTimeout) {
     ConfigDraft draft = draft();
     draft.callTimeout = DurationBounds.CALL_TIMEOUT.check(callTimeout);

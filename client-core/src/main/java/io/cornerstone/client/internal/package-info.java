@@ -12,6 +12,8 @@
  *       transport.Deadlines}). A failure is classified once: refused, never sent, or indeterminate.
  *       Reads, and requests that were never sent, are retried at other endpoints. A write that may
  *       have been applied is never repeated. A failed member is avoided until it answers a probe.
+ *   <li><b>Bursts.</b> A call needs a place in a {@code transport.CallWindow}, and otherwise waits
+ *       in a {@code transport.CallLine}, so that the renewals of leases never wait behind it.
  *   <li><b>Connections.</b> {@code transport.ConnectionCheck} probes the member behind a silent
  *       stream. If no endpoint is healthy, the client connects again ({@code
  *       docs/internals/client-connections.md}), since an address may stand for several members.

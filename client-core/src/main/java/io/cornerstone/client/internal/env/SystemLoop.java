@@ -1,24 +1,24 @@
 package io.cornerstone.client.internal.env;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.internal.callback.SerialTasks;
+import io.cornerstone.internal.environment.QueuelessLock;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.batch.Wakeups;
 import java.util.NavigableSet;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The client loop on a thread of its own.
  *
- * <p>It has no lock, unlike the JDK's scheduled executor. A lock or a monitor wakes its first
- * waiter only. If that is a virtual thread without a carrier, all threads behind it wait too, and
- * the leases of the client would expire while the application keeps its carriers busy.
+ * <p>The JDK's scheduled executor has an ordinary lock, at which a virtual thread could hold the
+ * loop up; see {@link QueuelessLock}.
  */
 final class SystemLoop implements Loop {
   private static final Log LOG = Log.of(SystemLoop.class);
@@ -27,18 +27,21 @@ final class SystemLoop implements Loop {
   private static final int TURN_MAX = 256;
 
   private static final long HEAP_RETRY_NANOS = 50_000_000;
+  private static final Runnable NOTHING = () -> {};
 
   private final ThreadFactory threads;
   private final Runnable onEnd;
   private final SerialTasks tasks = new SerialTasks(this::submit, TURN_MAX);
 
   /** The timers and the next turn of the tasks, earliest first. */
-  private final NavigableSet<Entry> entries = new ConcurrentSkipListSet<>();
+  @GuardedBy("lock")
+  private final NavigableSet<Entry> entries = new TreeSet<>();
+
+  @GuardedBy("lock")
+  private long nextNumber;
 
   private final long origin = System.nanoTime(); // All times count from here.
-  private final Entry earliest = new Entry(Long.MIN_VALUE, 0, null);
-  private final AtomicLong nextNumber = new AtomicLong();
-  private final AtomicBoolean isStarted = new AtomicBoolean();
+  private final Lock lock = new QueuelessLock();
   private volatile @Nullable Thread thread;
   private volatile boolean hasEnded;
 
@@ -68,64 +71,66 @@ final class SystemLoop implements Loop {
 
   @Override
   public Timer schedule(long delayNanos, Runnable task) {
-    if (hasEnded) {
-      return Timer.NONE;
+    Entry entry;
+    boolean isFirst;
+    lock.lock();
+    try {
+      if (hasEnded) {
+        return Timer.NONE;
+      }
+      startThread();
+      long due = elapsed() + Math.clamp(delayNanos, 0, Long.MAX_VALUE / 2);
+      entry = new Entry(due, nextNumber++, task);
+      entries.add(entry);
+      isFirst = entries.first() == entry;
+    } finally {
+      lock.unlock();
     }
-    start();
-    long due = elapsed() + Math.clamp(delayNanos, 0, Long.MAX_VALUE / 2);
-    Entry entry = new Entry(due, nextNumber.getAndIncrement(), task);
-    entries.add(entry);
-    if (entries.lower(entry) == null && Thread.currentThread() != thread) {
+    if (isFirst && Thread.currentThread() != thread) {
       LockSupport.unpark(thread);
     }
     return entry;
   }
 
-  private void start() {
-    if (!isStarted.get() && isStarted.compareAndSet(false, true)) {
-      try {
-        Thread own = threads.newThread(this::run);
-        thread = own;
-        own.start();
-      } catch (OutOfMemoryError noThread) {
-        isStarted.set(false);
-        throw noThread;
-      }
+  @GuardedBy("lock")
+  private void startThread() {
+    if (thread == null) {
+      Thread own = threads.newThread(this::run);
+      own.start();
+      thread = own;
     }
   }
 
   private void run() {
     while (!hasEnded) {
-      try {
-        runNextOrSleep();
-      } catch (OutOfMemoryError e) {
-        LockSupport.parkNanos(HEAP_RETRY_NANOS);
-      }
+      LockSupport.parkNanos(this, runNext());
       boolean unused = Thread.interrupted(); // An interrupt would end each later sleep.
     }
-    entries.clear();
   }
 
-  private void runNextOrSleep() {
-    long wait = nanosUntilNext();
-    if (wait > 0) {
-      LockSupport.parkNanos(this, wait);
-      return;
-    }
-    Entry first = entries.ceiling(earliest);
-    if (first != null && first.due <= elapsed()) {
-      Runnable task = first.task;
-      try {
-        first.cancel();
-      } finally { // Even the removal needs heap.
-        runLogged(task);
+  /**
+   * Runs the first entry if it is due, or returns the time until then. It allocates nothing, so a
+   * full heap cannot end the loop.
+   */
+  private long runNext() {
+    Runnable task;
+    lock.lock();
+    try {
+      if (entries.isEmpty()) {
+        return Long.MAX_VALUE;
       }
+      Entry first = entries.first();
+      long wait = first.due - elapsed();
+      if (wait > 0) {
+        return wait;
+      }
+      task = first.task;
+      first.cancel();
+    } finally {
+      lock.unlock();
     }
-  }
-
-  private long nanosUntilNext() {
-    Entry first = entries.ceiling(earliest);
-    return first == null ? Long.MAX_VALUE : first.due - elapsed();
+    runLogged(task);
+    return 0;
   }
 
   private long elapsed() {
@@ -133,11 +138,9 @@ final class SystemLoop implements Loop {
   }
 
   /** Logs an exception of a task, so that it does not stop later tasks. */
-  private static void runLogged(@Nullable Runnable task) {
+  private static void runLogged(Runnable task) {
     try {
-      if (task != null) {
-        task.run();
-      }
+      task.run();
     } catch (Throwable e) {
       try {
         LOG.error("a task of the client loop failed", e);
@@ -177,7 +180,7 @@ final class SystemLoop implements Loop {
     CountDownLatch ended = new CountDownLatch(1);
     execute(
         () -> {
-          hasEnded = true;
+          dropTimers();
           onEnd.run();
           ended.countDown();
         });
@@ -193,12 +196,22 @@ final class SystemLoop implements Loop {
     }
   }
 
+  private void dropTimers() {
+    lock.lock();
+    try {
+      hasEnded = true;
+      entries.clear();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private final class Entry implements Timer, Comparable<Entry> {
     private final long due;
     private final long number;
-    private volatile @Nullable Runnable task; // Null after it has begun or was cancelled.
+    private Runnable task; // Dropped at the end, since an owner may keep its timer.
 
-    Entry(long due, long number, @Nullable Runnable task) {
+    Entry(long due, long number, Runnable task) {
       this.due = due;
       this.number = number;
       this.task = task;
@@ -206,8 +219,13 @@ final class SystemLoop implements Loop {
 
     @Override
     public void cancel() {
-      task = null;
-      entries.remove(this);
+      lock.lock();
+      try {
+        entries.remove(this);
+        task = NOTHING;
+      } finally {
+        lock.unlock();
+      }
     }
 
     @Override

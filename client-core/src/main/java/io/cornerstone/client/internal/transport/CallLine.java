@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * place through its retries.
  *
  * <p>While no call waits, a call takes its place on the caller's thread. Otherwise the client loop
- * sends it. No step takes a lock, for the reason that {@code SystemLoop} gives.
+ * sends it. No step takes a lock, for the reason that {@code QueuelessLock} gives.
  */
 final class CallLine {
   static final int WAITING_MAX = 1_000_000;

@@ -1,14 +1,15 @@
 package io.cornerstone.client.internal.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.internal.env.ClientClock;
 import io.cornerstone.client.internal.env.Loop;
+import io.cornerstone.internal.environment.QueuelessLock;
 import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.text.Log;
 import java.util.NavigableSet;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * <p>One timer of the loop is set for the earliest deadline, and stays when that is cancelled. The
  * deadlines of later calls are behind it, so a call that is answered in time wakes no thread.
  * gRPC's own deadlines are not used, because it sets a timer per call on one of its threads.
- *
- * <p>Callers and the threads of the network share no lock, for the reason that {@code SystemLoop}
- * gives.
  */
 final class Deadlines {
   private static final Log LOG = Log.of(Deadlines.class);
@@ -30,15 +28,24 @@ final class Deadlines {
   /** The longest delay of the timer, which is also the longest time that it outlasts the calls. */
   static final long DELAY_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
+  private static final long NEVER = Long.MAX_VALUE;
+
   private final ClientClock clock;
   private final Loop loop;
   private final long origin; // All times count from here.
-  private final NavigableSet<Deadline> pending = new ConcurrentSkipListSet<>();
-  private final Deadline earliest = new Deadline(Long.MIN_VALUE, 0, () -> {});
-  private final AtomicLong nextNumber = new AtomicLong();
+  private final Lock lock = new QueuelessLock();
 
-  /** No pending deadline is earlier, unless it has rung. */
-  private final AtomicReference<@Nullable Alarm> alarm = new AtomicReference<>();
+  @GuardedBy("lock")
+  private final NavigableSet<Deadline> pending = new TreeSet<>();
+
+  @GuardedBy("lock")
+  private long nextNumber;
+
+  @GuardedBy("lock")
+  private Loop.Timer timer = Loop.Timer.NONE;
+
+  @GuardedBy("lock")
+  private long timerDue = NEVER; // No pending deadline is earlier, unless the timer is due.
 
   Deadlines(ClientClock clock, Loop loop) {
     this.clock = clock;
@@ -52,31 +59,32 @@ final class Deadlines {
    * @param late runs on the client loop when the deadline passes, unless it is cancelled before
    */
   Deadline in(long nanos, Runnable late) {
-    long due = (elapsed() + TimeLimits.nanos(nanos) + TICK_NANOS - 1) / TICK_NANOS * TICK_NANOS;
-    Deadline deadline = new Deadline(due, nextNumber.getAndIncrement(), late);
-    pending.add(deadline);
-    ringBy(due);
-    return deadline;
+    lock.lock();
+    try {
+      long due = (elapsed() + TimeLimits.nanos(nanos) + TICK_NANOS - 1) / TICK_NANOS * TICK_NANOS;
+      if (due < timerDue) {
+        setTimer(due);
+      }
+      Deadline deadline = new Deadline(due, nextNumber++, late);
+      pending.add(deadline);
+      return deadline;
+    } finally {
+      lock.unlock();
+    }
   }
 
   private long elapsed() {
     return clock.nanos() - origin;
   }
 
-  private void ringBy(long due) {
-    for (Alarm set = alarm.get(); set == null || set.hasRung || due < set.due; set = alarm.get()) {
-      long now = elapsed();
-      long delay = Math.clamp(due - now, 0, DELAY_NANOS_MAX);
-      Alarm next = new Alarm(now + delay);
-      next.timer = loop.scheduleRepeatable(delay, next);
-      if (alarm.compareAndSet(set, next)) {
-        if (set != null) {
-          set.timer.cancel();
-        }
-        return;
-      }
-      next.timer.cancel();
-    }
+  @GuardedBy("lock")
+  private void setTimer(long due) {
+    long now = elapsed();
+    long delay = Math.min(Math.max(0, due - now), DELAY_NANOS_MAX);
+    Loop.Timer replaced = timer;
+    timer = loop.scheduleRepeatable(delay, this::passAllDue);
+    timerDue = now + delay;
+    replaced.cancel();
   }
 
   private void passAllDue() {
@@ -92,35 +100,18 @@ final class Deadlines {
 
   /** If no deadline has passed, sets the timer for the next one and returns null. */
   private @Nullable Deadline takeDue() {
-    for (Deadline first = first(); first != null; first = first()) {
-      if (first.due > elapsed()) {
-        ringBy(first.due);
-        return null;
+    lock.lock();
+    try {
+      if (pending.isEmpty()) {
+        timerDue = NEVER;
+      } else if (pending.first().due > elapsed()) {
+        setTimer(pending.first().due);
+      } else {
+        return pending.pollFirst();
       }
-      if (pending.remove(first)) {
-        return first;
-      }
-    }
-    return null;
-  }
-
-  private @Nullable Deadline first() {
-    return pending.ceiling(earliest);
-  }
-
-  private final class Alarm implements Runnable {
-    private final long due;
-    private Loop.Timer timer = Loop.Timer.NONE; // Set before the alarm is published.
-    private volatile boolean hasRung;
-
-    Alarm(long due) {
-      this.due = due;
-    }
-
-    @Override
-    public void run() {
-      hasRung = true;
-      passAllDue();
+      return null;
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -138,7 +129,12 @@ final class Deadlines {
 
     /** Cancels the deadline. Has no effect if it has passed. */
     void cancel() {
-      pending.remove(this);
+      lock.lock();
+      try {
+        pending.remove(this);
+      } finally {
+        lock.unlock();
+      }
     }
 
     @Override
