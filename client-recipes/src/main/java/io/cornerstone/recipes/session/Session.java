@@ -24,6 +24,7 @@ import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
+import io.cornerstone.recipes.internal.plumbing.UrgentReads;
 import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.util.Optional;
@@ -213,8 +214,7 @@ public final class Session implements AutoCloseable {
 
   /** A grant is linearizable too, and needs no permission for any key. Its lease expires. */
   private static CompletableFuture<Long> currentRevision(Client client) {
-    return client
-        .kv()
+    return UrgentReads.of(client)
         .get(KeyRange.single("session"), GetOptions.DEFAULT.withCountOnly())
         .thenApply(GetResult::revision)
         .exceptionallyCompose(

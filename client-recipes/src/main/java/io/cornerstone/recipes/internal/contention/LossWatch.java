@@ -14,6 +14,7 @@ import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
+import io.cornerstone.recipes.internal.plumbing.UrgentReads;
 import io.cornerstone.recipes.internal.watch.KeyWatch;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
@@ -168,7 +169,7 @@ final class LossWatch implements Registration {
   private CompletableFuture<GetResult> read(Bytes wanted, GetOptions options) {
     return Retry.untilAnswered(
         client,
-        () -> client.kv().get(KeyRange.single(wanted), options),
+        () -> UrgentReads.of(client).get(KeyRange.single(wanted), options),
         failure -> state.get() == State.CLOSED || session.state().isFinal());
   }
 

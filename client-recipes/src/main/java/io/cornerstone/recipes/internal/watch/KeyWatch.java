@@ -15,6 +15,7 @@ import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
+import io.cornerstone.recipes.internal.plumbing.UrgentReads;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -128,7 +129,8 @@ public final class KeyWatch implements Registration {
     }
     GetOptions keysOnly = GetOptions.DEFAULT.withKeysOnly();
     var unused =
-        Retry.untilAnswered(client, () -> client.kv().get(key, keysOnly), failure -> isOver.get())
+        Retry.untilAnswered(
+                client, () -> UrgentReads.of(client).get(key, keysOnly), failure -> isOver.get())
             .whenComplete(
                 (read, failure) -> {
                   // After a failure, the read of the listener meets it and reports it.

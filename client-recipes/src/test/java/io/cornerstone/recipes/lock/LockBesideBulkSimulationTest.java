@@ -1,0 +1,43 @@
+package io.cornerstone.recipes.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.kv.PutOptions;
+import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.session.Session;
+import io.cornerstone.testkit.simulation.SimulatedCluster;
+import io.cornerstone.testkit.simulation.Simulation;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The requests of sessions and locks do not wait behind a bulk of puts or gets. */
+class LockBesideBulkSimulationTest {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLockIsTakenAndItsLossIsNoticedDuringTheBulk(boolean isWriting) {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          Client other = cluster.newClient();
+          Client client = world.process("importer").connect(cluster);
+          CompletableFuture<?> last = client.kv().get("key");
+          for (int i = 0; i < 200_000; i++) {
+            last = isWriting ? client.kv().put("key", "") : client.kv().get("key");
+          }
+
+          Session session = world.await(Session.open(client));
+          Hold hold = world.await(new Mutex(session, "lock").acquire());
+          var key = world.await(other.kv().get(KeyRange.prefix("lock/"))).first().orElseThrow();
+          // The holder must read its key to learn that it has lost its lease.
+          world.await(other.kv().put(key.key(), key.value(), PutOptions.DEFAULT));
+          world.await("the loss", () -> !hold.isHeld());
+
+          assertThat(last).isNotDone();
+          client.close();
+        });
+  }
+}
