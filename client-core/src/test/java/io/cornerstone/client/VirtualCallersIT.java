@@ -5,64 +5,96 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.Eventually;
 import io.cornerstone.client.fake.FakeEtcd;
-import io.cornerstone.client.fake.FakeWatchStore;
-import io.cornerstone.client.lease.KeepAlive;
-import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.client.lease.LeaseState;
-import java.util.ArrayList;
+import io.cornerstone.client.internal.GrpcClient;
+import io.cornerstone.client.internal.env.ClientSeams;
+import io.cornerstone.client.internal.env.SystemSeams;
+import io.cornerstone.internal.environment.QueuelessLock;
+import java.lang.management.ManagementFactory;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.locks.Lock;
+import jdk.management.VirtualThreadSchedulerMXBean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Virtual threads that lose their carriers in the middle of calls hold up no other thread. */
+/** No thread of the client waits behind a virtual thread, which may get no carrier for long. */
 @Timeout(120)
 class VirtualCallersIT {
-  private static final int ROUNDS = 10;
-
-  private final AtomicInteger calls = new AtomicInteger();
-  private volatile boolean isBusy;
-  private volatile boolean isOver;
+  private volatile boolean isBusy = true;
 
   @Test
-  void renewalsAndCallsGoOnWhileAllCarriersAreBusy() throws InterruptedException {
-    List<Thread> callers = new ArrayList<>();
-    try (FakeEtcd server = new FakeEtcd(new FakeWatchStore());
-        Client client = Client.connect(server.endpoint())) {
-      server.ttlSeconds = 600;
+  void aWaiterWithoutACarrierDoesNotHoldUpALock() throws InterruptedException {
+    Lock lock = new QueuelessLock();
+    CountDownLatch begun = new CountDownLatch(2);
+    Runnable pass =
+        () -> {
+          begun.countDown();
+          lock.lock();
+          lock.unlock();
+        };
+    CompletableFuture<Void> ours;
+    try {
+      lock.lock();
       try {
-        for (int i = 0; i < 200; i++) {
-          callers.add(Thread.startVirtualThread(() -> callOrCompute(client)));
-        }
-        for (int round = 1; round <= ROUNDS; round++) {
-          int before = calls.get();
-          isBusy = false;
-          Eventually.holds(() -> calls.get() > before + 400);
-          isBusy = true;
-
-          await(client.kv().put("key", "value"));
-          KeepAlive lease = client.leases().keepAlive(new LeaseId(round));
-          Eventually.holds(() -> lease.state() instanceof LeaseState.Active);
-        }
+        Thread.startVirtualThread(pass);
+        Eventually.holds(() -> begun.getCount() == 1);
+        occupyCarriers();
+        ours = CompletableFuture.runAsync(pass, task -> new Thread(task).start());
+        begun.await();
       } finally {
-        isOver = true;
-        for (Thread caller : callers) {
-          caller.join();
-        }
+        lock.unlock();
       }
-      assertThat(server.keepAlives).hasValue(ROUNDS);
+      await(ours);
+    } finally {
+      isBusy = false;
     }
   }
 
-  private void callOrCompute(Client client) {
-    while (!isOver) {
-      if (isBusy) {
-        Thread.onSpinWait();
-      } else {
-        client.kv().get("key").orTimeout(2, TimeUnit.MINUTES).join();
-        calls.incrementAndGet();
+  private void occupyCarriers() throws InterruptedException {
+    int carriers =
+        ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class).getParallelism();
+    CountDownLatch running = new CountDownLatch(carriers);
+    for (int i = 0; i < carriers; i++) {
+      Thread.startVirtualThread(
+          () -> {
+            running.countDown();
+            while (isBusy) {
+              Thread.onSpinWait();
+            }
+          });
+    }
+    running.await();
+  }
+
+  @Test
+  void aVirtualThreadEntersGrpcOnlyWithTheOnlyCall() throws InterruptedException {
+    ClientSeams seams = SystemSeams.create();
+    CompletableFuture<Void> loopMayGoOn = new CompletableFuture<>();
+    try (FakeEtcd server = new FakeEtcd();
+        Client client =
+            GrpcClient.start(
+                ClientConfig.DEFAULT.withEndpoints(List.of(server.endpoint())),
+                seams,
+                ForkJoinPool.commonPool())) {
+      await(client.kv().get("connects"));
+      server.onPut = (request, responses) -> {};
+      seams.loop().execute(loopMayGoOn::join);
+      try {
+        Thread.startVirtualThread(
+                () -> {
+                  var unused = client.kv().put("first", "");
+                  var unusedToo = client.kv().put("second", "");
+                })
+            .join();
+        Eventually.holds(() -> server.puts.get() > 0);
+        await(client.kv().get("follows both on the connection"));
+        assertThat(server.puts).hasValue(1);
+      } finally {
+        loopMayGoOn.complete(null);
       }
+      Eventually.holds(() -> server.puts.get() == 2);
     }
   }
 }

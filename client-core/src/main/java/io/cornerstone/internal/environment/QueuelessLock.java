@@ -1,5 +1,6 @@
 package io.cornerstone.internal.environment;
 
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -7,15 +8,25 @@ import java.util.concurrent.locks.ReentrantLock;
  *
  * <p>A monitor or an ordinary lock wakes only its first waiter. If that is a virtual thread without
  * a carrier, all threads behind it wait too, although the lock is free. Leases would then expire
- * while the application keeps its carriers busy. Here, a waiter yields and tries again.
+ * while the application keeps its carriers busy. Here, each waiter tries again by itself.
  */
 public final class QueuelessLock extends ReentrantLock {
   private static final long serialVersionUID = 1;
 
+  /** Enough for a section whose thread is running. */
+  private static final int SPINS_MAX = 100;
+
+  private static final long PAUSE_NANOS = 20_000;
+
   @Override
   public void lock() {
-    while (!tryLock()) {
-      Thread.yield();
+    for (long tries = 1; !tryLock(); tries++) {
+      if (tries < SPINS_MAX) {
+        Thread.onSpinWait();
+      } else {
+        // Not yield(), with which a virtual thread can keep its carrier from other threads.
+        LockSupport.parkNanos(this, PAUSE_NANOS);
+      }
     }
   }
 }

@@ -115,7 +115,7 @@ class BurstSimulationTest {
           SimulatedCluster cluster = world.cluster(1);
           Burst burst = Burst.ofPuts(connect(world, cluster).kv(), 4_000);
 
-          int rounds = answerSlowly(world, cluster, burst);
+          int rounds = answerSlowly(world, cluster, burst, SLOW);
 
           assertThat(burst.succeeded()).isEqualTo(4_000);
           assertThat(SLOW.multipliedBy(rounds)).isGreaterThan(Duration.ofSeconds(5));
@@ -131,7 +131,7 @@ class BurstSimulationTest {
           Client client = connect(world, cluster);
           Burst burst = Burst.ofPuts(client.kv().withTimeout(Duration.ofSeconds(5)), 4_000);
 
-          assertThat(answerSlowly(world, cluster, burst)).isLessThanOrEqualTo(4);
+          assertThat(answerSlowly(world, cluster, burst, SLOW)).isLessThanOrEqualTo(4);
 
           assertThat(burst.notSent()).isPositive().isEqualTo(4_000 - burst.succeeded());
           assertThat(count(world, client)).isPositive().isEqualTo(burst.succeeded());
@@ -233,12 +233,13 @@ class BurstSimulationTest {
           SimulatedCluster cluster = world.cluster(1);
           Client client = connect(world, cluster);
           Duration ttl = Duration.ofSeconds(4);
+          Duration sync = Duration.ofSeconds(1);
           Burst ahead = new Burst(2_500, i -> client.leases().grant(Duration.ofMinutes(1)));
           Burst last = new Burst(1, i -> client.leases().grantAndKeepAlive(ttl, _ -> {}));
 
-          int rounds = answerSlowly(world, cluster, last);
+          int rounds = answerSlowly(world, cluster, last, sync);
 
-          assertThat(SLOW.multipliedBy(rounds)).isGreaterThan(ttl);
+          assertThat(sync.multipliedBy(rounds)).isGreaterThan(ttl);
           world.advance(ttl.multipliedBy(2));
           assertThat(ahead.succeeded()).isEqualTo(2_500);
           assertThat(((KeepAlive) last.calls.getFirst().join()).state().isFinal()).isFalse();
@@ -258,12 +259,13 @@ class BurstSimulationTest {
   }
 
   /** Lets each sync of the member take long, until the burst is over. Returns the syncs. */
-  private static int answerSlowly(World world, SimulatedCluster cluster, Burst burst) {
+  private static int answerSlowly(
+      World world, SimulatedCluster cluster, Burst burst, Duration sync) {
     SimulatedMember member = cluster.members().getFirst();
     int rounds = 0;
     for (; !burst.isOver(); rounds++) {
-      member.stallDisk(SLOW);
-      world.advance(SLOW.plusMillis(1));
+      member.stallDisk(sync);
+      world.advance(sync.plusMillis(1));
     }
     return rounds;
   }
