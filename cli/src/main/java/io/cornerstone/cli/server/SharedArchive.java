@@ -58,6 +58,13 @@ final class SharedArchive {
   /** By default, the rehearsal would size its heap as if it had the machine to itself. */
   private static final List<String> SMALL_JVM = List.of("-Xms16m", "-Xmx128m", "-XX:+UseSerialGC");
 
+  /**
+   * The JVM would store code for this machine's processor, and run it without a check on another
+   * one (JDK-8388703). Java 25 to 28 cache these two kinds of code.
+   */
+  private static final List<String> NO_MACHINE_CODE =
+      List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching", "-XX:-AOTStubCaching");
+
   /** These are meant for the member, and could undo or contradict {@link #SMALL_JVM}. */
   private static final Set<String> OPTION_VARIABLES =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
@@ -222,6 +229,7 @@ final class SharedArchive {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-XX:AOTCacheOutput=" + unfinished);
     command.addAll(SMALL_JVM);
+    command.addAll(NO_MACHINE_CODE);
     command.add("-Xlog:disable");
     command.addAll(List.of("-jar", System.getProperty("java.class.path"), "rehearse"));
     final ProcessBuilder builder = new ProcessBuilder(command);

@@ -62,6 +62,15 @@ class LauncherArchiveIT {
     assertThat(launch("")).noneMatch(word -> word.startsWith(MAPS));
   }
 
+  /** Reproducible builds give the jars of all releases one time. */
+  @Test
+  void ignoresTheArchiveOfAnotherJarWithTheSameTime() throws IOException {
+    Path jar = dir.resolve("server.jar");
+    FileTime time = Files.getLastModifiedTime(jar);
+    Files.setLastModifiedTime(Files.writeString(jar, "the next release"), time);
+    assertThat(launch("")).noneMatch(word -> word.startsWith(MAPS));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "1234", "123456780"})
   void replacesADamagedArchive(String content) throws IOException {

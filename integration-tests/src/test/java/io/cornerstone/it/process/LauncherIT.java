@@ -213,6 +213,17 @@ class LauncherIT {
     assertThat(archive).doesNotExist();
   }
 
+  /** Machine code fits only the processor that has created it, and an image runs on others. */
+  @Test
+  void theClassDataArchiveHasNoMachineCode() throws IOException {
+    Path log = dir.resolve("jvm.log");
+    String flags = jvmFlags(Target.launcher(), "-Xlog:aot,aot+codecache*=debug:file=" + log);
+    assertThat(flags).contains("-XX:AOTCache=");
+    assertThat(Files.readString(log))
+        .contains("Opened AOT cache")
+        .doesNotContainPattern("Loaded [1-9]\\d* AOT code entries|Read blob");
+  }
+
   private static void assertServes(ServerBinary binary) {
     try (ServerProcess server = ServerProcess.start(binary)) {
       put(server, "a", "1");
