@@ -42,6 +42,10 @@ spec:
   replicas: 3
   serviceName: shop-peers
   podManagementPolicy: Parallel # No pod is ready before the cluster has formed.
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 1 # Kubernetes honours it from 1.37. Before that, start a rollout only while all pods are ready.
   selector:
     matchLabels:
       app: shop

@@ -250,6 +250,15 @@ class DeployFilesIT {
         .containsExactly("data");
   }
 
+  @Test
+  void aRolloutOfAStatefulSetCountsThePodsThatAreDown() throws IOException {
+    for (String file : List.of("server.yaml", "application-statefulset.yaml")) {
+      Workload set = new Workload("kubernetes/" + file, List.of());
+      assertThat(at(set.spec, "updateStrategy", "rollingUpdate", "maxUnavailable"))
+          .hasToString("1");
+    }
+  }
+
   private String ctl(Pod pod, String... words) throws IOException {
     List<String> ctl = program(List.of("ctl", "--command-timeout=60s", "--dial-timeout=60s"), 0);
     ctl.add("--endpoints=" + pod.address() + ":2380");
