@@ -64,7 +64,10 @@ public final class Exchange {
     this.extraHeaders = extraHeaders;
     this.onEnd = onEnd;
     this.connectionMarks = context.channel().config().getWriteBufferWaterMark();
-    this.closesConnection = !HttpUtil.isKeepAlive(request);
+    // Before HTTP/1.1, the codec keeps the first of several lengths and hides the others. A proxy
+    // may believe another one, so the bytes after the request could be its body.
+    this.closesConnection =
+        !HttpUtil.isKeepAlive(request) || !request.protocolVersion().equals(HttpVersion.HTTP_1_1);
   }
 
   String method() {

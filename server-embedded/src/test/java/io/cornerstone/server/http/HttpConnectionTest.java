@@ -292,6 +292,29 @@ class HttpConnectionTest {
     assertThat(channel.isOpen()).isEqualTo(status == 200);
   }
 
+  /**
+   * Before HTTP/1.1, the codec takes the first of several lengths, and a proxy may take another.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "HTTP/1.0 | /now | Content-Length: 0;Content-Length: 23",
+        "HTTP/1.0 | /now | Content-Length: 0, 23",
+        "HTTP/1.0 | /now | Content-Length: 0",
+        "HTTP/1.0 | /unknown | Content-Length: 0;Content-Length: 23",
+        "HTTP/0.9 | /now | Content-Length: 0;Content-Length: 23",
+        "HTTP/1.1 | /now | Content-Length: 0;Content-Length: 23",
+      })
+  void nothingRunsAfterARequestWithAnUnclearEnd(String version, String path, String lengths) {
+    String first = "GET %s %s;Connection: keep-alive;%s;;".formatted(path, version, lengths);
+    send(channel, (first + "GET /later HTTP/1.1;;").replace(";", "\r\n"));
+    channel.runPendingTasks();
+    assertThat(kept).isNull();
+    assertThat(received(channel)).containsOnlyOnce("HTTP/1.1 ").contains("connection: close");
+    assertThat(channel.isOpen()).isFalse();
+  }
+
   private void pass(int seconds) {
     channel.advanceTimeBy(seconds, TimeUnit.SECONDS);
     channel.runScheduledPendingTasks();

@@ -40,6 +40,11 @@ final class Reply {
   void send(HttpExchange exchange) throws IOException {
     RequestGuard.HEADERS.forEach(exchange.getResponseHeaders()::set);
     exchange.getResponseHeaders().set("Content-Type", type);
+    if (!exchange.getProtocol().equals("HTTP/1.1")) {
+      // The JDK reads chunks in HTTP/1.0 too, so a proxy could see another end of the request.
+      exchange.getResponseHeaders().set("Connection", "close");
+      exchange.getResponseHeaders().remove("Keep-Alive");
+    }
     if (exchange.getRequestMethod().equals("HEAD")) {
       exchange.sendResponseHeaders(status, -1);
     } else {
