@@ -71,6 +71,7 @@ public final class TlsAcceptor {
     final Optional<String> exemption =
         kind.equals("peer") ? Contexts.ownViolation(settings, clock) : Optional.empty();
     this.context = Contexts.reloaded(Contexts.ofServer(settings, exemption.isEmpty(), clock));
+    checkSuites(settings, context.get(), kind);
     exemption.ifPresent(TlsAcceptor::warnOfExemption);
     this.open = new OpenHandshakes(new Warnings(threads.background(), rejections), kind);
     this.threads = threads;
@@ -81,14 +82,23 @@ public final class TlsAcceptor {
         context.get().provider(),
         settings.protocols(),
         settings.rules().requiresCertificate());
-    if (context.get().lacksSuite()) {
-      log.warn(
-          "TLS 1.2 cannot work on the {} port, since no usable cipher suite fits the type of its"
-              + " key; add an ECDHE_RSA suite for an RSA key, or else an ECDHE_ECDSA suite:"
-              + " cipher-suites={}",
-          kind,
-          settings.cipherSuites());
+  }
+
+  private static void checkSuites(TlsSettings settings, Contexts.Accepting accepting, String kind)
+      throws GeneralSecurityException {
+    NamedSuites.check(settings, accepting.ssl(), "the " + kind + " port");
+    if (!accepting.lacksSuite()) {
+      return;
     }
+    final String fault =
+        ("TLS 1.2 cannot work on the %s port, since no usable cipher suite fits the type of its"
+                + " key; add an ECDHE_RSA suite for an RSA key, or else an ECDHE_ECDSA suite:"
+                + " cipher-suites=%s")
+            .formatted(kind, settings.cipherSuites());
+    if (!settings.protocols().contains("TLSv1.3")) {
+      throw new GeneralSecurityException(fault);
+    }
+    log.warn("{}", fault);
   }
 
   private static void warnOfExemption(String violation) {

@@ -53,6 +53,7 @@ public final class TlsDialer {
   TlsDialer(TlsSettings settings, TlsThreads threads, Consumer<String> failures)
       throws IOException, GeneralSecurityException {
     this.context = Contexts.reloaded(Contexts.ofClient(settings));
+    NamedSuites.check(settings, context.get(), "calls to members");
     this.threads = threads;
     this.verifiesServers = settings.rules().verifiesServers();
     this.failures = new Warnings(threads.background(), failures);
