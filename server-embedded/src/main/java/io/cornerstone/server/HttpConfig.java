@@ -9,12 +9,12 @@ import java.util.Set;
  */
 public final class HttpConfig {
   /** The JSON gateway and metrics without call durations. */
-  public static final HttpConfig DEFAULT = new HttpConfig(true, false, Set.of(), Set.of("*"));
+  public static final HttpConfig DEFAULT = new HttpConfig(true, false, Set.of(), Set.of());
 
   private final boolean hasJsonGateway;
   private final boolean hasCallDurations;
   private final Set<String> corsOrigins;
-  private final Set<String> allowedHosts;
+  private final Set<String> allowedHosts; // Empty unless they are set.
 
   private HttpConfig(
       boolean hasJsonGateway,
@@ -51,7 +51,11 @@ public final class HttpConfig {
    * Default {@code *}.
    */
   public Set<String> allowedHosts() {
-    return allowedHosts;
+    return areHostsChosen() ? allowedHosts : Set.of("*");
+  }
+
+  boolean areHostsChosen() {
+    return !allowedHosts.isEmpty();
   }
 
   /** Sets whether the API is also served in JSON. */

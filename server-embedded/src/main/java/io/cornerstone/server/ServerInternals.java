@@ -23,8 +23,8 @@ final class ServerInternals extends ServerAccess {
   }
 
   @Override
-  public boolean hasEmptyCaList(TlsConfig tls) {
-    return tls.hasEmptyCaList();
+  public boolean areHostsChosen(HttpConfig http) {
+    return http.areHostsChosen();
   }
 
   @Override

@@ -55,8 +55,7 @@ public final class TlsConfig {
     List<String> protocols = PROTOCOLS;
     List<String> cipherSuites = List.of();
 
-    // These only decide the messages at the start.
-    boolean hasEmptyCaList;
+    // This only decides the messages at the start.
     @Nullable UnaryOperator<String> settingNames; // Null for Java calls.
 
     Draft copy() {
@@ -220,19 +219,23 @@ public final class TlsConfig {
     final Draft changed = settings.copy();
     changed.trustedCaFile = Check.notNull("trustedCaFile", file);
     changed.trustedCas = List.of();
-    changed.hasEmptyCaList = false;
     return new TlsConfig(changed);
   }
 
   /**
-   * Like {@link #withTrustedCa(Path)}, with certificates in memory. An empty list means no CA, and
-   * the start warns of it.
+   * Like {@link #withTrustedCa(Path)}, with certificates in memory.
+   *
+   * @throws IllegalArgumentException if the list is empty
    */
   public TlsConfig withTrustedCas(List<X509Certificate> certificates) {
+    if (Check.notNull("trustedCas", certificates).isEmpty()) {
+      throw new IllegalArgumentException(
+          "trustedCas must have a certificate: pass your CA, or leave the call out to admit"
+              + " callers without a certificate");
+    }
     final Draft changed = settings.copy();
     changed.trustedCaFile = null;
-    changed.trustedCas = List.copyOf(Check.notNull("trustedCas", certificates));
-    changed.hasEmptyCaList = changed.trustedCas.isEmpty();
+    changed.trustedCas = List.copyOf(certificates);
     return new TlsConfig(changed);
   }
 
@@ -326,18 +329,14 @@ public final class TlsConfig {
   }
 
   /**
-   * Sets the cipher suites for TLS 1.2, by their standard names. Those that the implementation does
-   * not support are ignored. If none fits the type of the key, only TLS 1.3 works, and the start
-   * warns of it.
+   * Sets the cipher suites for TLS 1.2, by their standard names. The start warns of those that the
+   * implementation lacks or has disabled, and fails if none is left. If none fits the type of the
+   * key, only TLS 1.3 works: the start warns of that, or fails if TLS 1.3 is off.
    */
   public TlsConfig withCipherSuites(List<String> suites) {
     final Draft changed = settings.copy();
     changed.cipherSuites = List.copyOf(Check.notNull("cipherSuites", suites));
     return new TlsConfig(changed);
-  }
-
-  boolean hasEmptyCaList() {
-    return settings.hasEmptyCaList;
   }
 
   @Nullable UnaryOperator<String> settingNames() {

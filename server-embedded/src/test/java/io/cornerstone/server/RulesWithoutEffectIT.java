@@ -41,8 +41,6 @@ class RulesWithoutEffectIT {
         Arguments.of(AUTO.withAllowedHosts(names), HTTPS, "withAllowedHosts", "withCertificate"),
         Arguments.of(AUTO.withTrustedCas(CAS), HTTPS, "withTrustedCas", "withCertificate"),
         Arguments.of(required, HTTPS, "withRequiredCertificate", "withTrustedCa"),
-        Arguments.of(
-            required.withTrustedCas(List.of()), HTTPS, "withRequiredCertificate", "withTrustedCa"),
         Arguments.of(required, EXPOSED, "withRequiredCertificate", "withCertificate"),
         Arguments.of(revoking, HTTP + " " + EXPOSED, "withRevocationList", "withCertificate"));
   }
@@ -60,6 +58,13 @@ class RulesWithoutEffectIT {
         .hasMessageContaining("peerTls." + remedy);
   }
 
+  @Test
+  void anEmptyListOfCasIsRefused() {
+    assertThatThrownBy(() -> MUTUAL.withTrustedCas(List.of()))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageStartingWith("trustedCas must have a certificate");
+  }
+
   /** It verifies the members that this one calls. */
   @Test
   void onlyTheCaOfPeersMayStandBesideAnExposedPlainUrl() throws Exception {
@@ -71,8 +76,6 @@ class RulesWithoutEffectIT {
   static Stream<Arguments> rules() {
     final Set<String> names = Set.of("a");
     return Stream.of(
-        Arguments.of(MUTUAL.withTrustedCas(List.of()), HTTPS, "withTrustedCas", "list is empty"),
-        Arguments.of(OPEN.withTrustedCas(List.of()), HTTP, "withTrustedCas", "list is empty"),
         Arguments.of(MUTUAL, HTTP, "withTrustedCas", HTTP),
         Arguments.of(OPEN.withRequiredCertificate(true), HTTP, "withRequiredCertificate", HTTP),
         Arguments.of(OPEN.withRevocationList(Path.of("crl")), HTTP, "withRevocationList", HTTP),
@@ -119,8 +122,7 @@ class RulesWithoutEffectIT {
 
   @Test
   void rulesThatHoldGetNoWarning(@TempDir Path directory) throws Exception {
-    final TlsConfig tls =
-        OPEN.withTrustedCas(List.of()).withTrustedCas(CAS).withAllowedNames(Set.of("a"));
+    final TlsConfig tls = MUTUAL.withAllowedNames(Set.of("a"));
     final ServerConfig config = clients(tls, HTTPS + " unix://" + directory.resolve("socket"));
     assertThat(member(config.withListeners(config.listeners().withMetricsUrls(urls(HTTP)))))
         .isEmpty();

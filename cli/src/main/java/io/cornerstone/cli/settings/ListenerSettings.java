@@ -29,10 +29,13 @@ final class ListenerSettings {
           values.source(SecurityFlags.HOST_WHITELIST)
               + " has only empty entries: name the hosts that it allows, or set it to *");
     }
-    return HttpConfig.DEFAULT
-        .withJsonGateway(values.get(MemberFlags.ENABLE_GRPC_GATEWAY))
-        .withCallDurations(values.get(MonitoringFlags.METRICS).equals("extensive"))
-        .withCorsOrigins(values.get(SecurityFlags.CORS))
-        .withAllowedHosts(values.get(SecurityFlags.HOST_WHITELIST));
+    final HttpConfig http =
+        HttpConfig.DEFAULT
+            .withJsonGateway(values.get(MemberFlags.ENABLE_GRPC_GATEWAY))
+            .withCallDurations(values.get(MonitoringFlags.METRICS).equals("extensive"))
+            .withCorsOrigins(values.get(SecurityFlags.CORS));
+    return values.isGiven(SecurityFlags.HOST_WHITELIST)
+        ? http.withAllowedHosts(values.get(SecurityFlags.HOST_WHITELIST))
+        : http;
   }
 }

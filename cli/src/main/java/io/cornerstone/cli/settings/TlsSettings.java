@@ -86,10 +86,8 @@ public final class TlsSettings {
     }
     final boolean choosesHttps = choosesHttpsForClients(values);
     final TlsConfig config = settings.config(TlsFlags.CLIENTS, url.isPresent() || hasMetrics);
-    if (url.isPresent() || choosesHttps) {
-      AllowLists.refuseBoth(values, TlsFlags.CLIENTS);
-    }
     if (url.isPresent() || choosesHttps || hasMetrics) {
+      AllowLists.refuseBoth(values, TlsFlags.CLIENTS);
       AllowLists.refuseEmpty(values, TlsFlags.CLIENTS);
     }
     return CallerSettings.named(

@@ -25,7 +25,7 @@ public final class TlsWarnings {
           .map(flag -> warning(values.source(flag), "the shared secret replaces certificates"))
           .toList();
     }
-    // Where the client port has an https URL, two lists stop the start instead.
+    // With an https URL for clients or metrics, two lists stop the start instead.
     final String reason = values.source(side.allowedHosts()) + " is set too; remove one of them";
     return AllowLists.hasBoth(values, side)
         ? List.of(warning(values.source(side.allowedNames()), reason))

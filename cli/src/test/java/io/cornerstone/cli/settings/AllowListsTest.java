@@ -48,7 +48,12 @@ class AllowListsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"listen-client-urls: HTTPS", "listen-client-http-urls: HTTPS", "join: a:1"})
+      strings = {
+        "listen-client-urls: HTTPS",
+        "listen-client-http-urls: HTTPS",
+        "listen-metrics-urls: HTTPS",
+        "join: a:1"
+      })
   void namesAndHostsExcludeEachOther(String urls) {
     assertThatThrownBy(
             () -> config(file(CLIENTS + "allowed-cn: [a];  allowed-hostname: [b];" + urls)))
@@ -58,9 +63,8 @@ class AllowListsTest {
   }
 
   @Test
-  void withoutHttpsForClientsTheHostsStayAndTheNamesGetAWarning() {
-    FlagValues values =
-        file(CLIENTS + "allowed-cn: [a];  allowed-hostname: [b];listen-metrics-urls: HTTPS");
+  void withoutHttpsTheHostsStayAndTheNamesGetAWarning() {
+    FlagValues values = file(CLIENTS + "allowed-cn: [a];  allowed-hostname: [b]");
     assertThat(config(values).clientTls().allowedHosts()).containsExactly("b");
     assertThat(TlsWarnings.ofMember(values))
         .filteredOn(line -> line.contains("allowed-cn"))

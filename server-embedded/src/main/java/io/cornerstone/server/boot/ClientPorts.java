@@ -11,6 +11,8 @@ import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.http.HttpExtension;
 import io.cornerstone.server.http.HttpRules;
 import io.cornerstone.server.http.HttpServices;
+import io.cornerstone.server.http.RebindingGuard;
+import io.cornerstone.server.http.Route;
 import io.cornerstone.server.http.SharedPort;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.metrics.ServerMetrics;
@@ -37,6 +39,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -214,8 +217,27 @@ final class ClientPorts {
         config.http().hasJsonGateway()
             ? new HttpServices(member, this::localMethod, instruments, rules)
             : HttpServices.withoutGateway(member, instruments, rules);
-    extension.ifPresent(services::add);
+    extension.ifPresent(present -> services.add(present, extensionGuard()));
     return services;
+  }
+
+  /** The user's list of hosts replaces the guard, also if it allows all. */
+  private UnaryOperator<Route.Handler> extensionGuard() {
+    if (ServerAccess.get().areHostsChosen(config.http())) {
+      return UnaryOperator.identity();
+    }
+    final ListenerConfig on = config.listeners();
+    final List<URI> own =
+        Stream.of(
+                on.clientUrls(),
+                on.advertisedClientUrls(),
+                on.httpUrls(),
+                on.metricsUrls(),
+                on.peerUrls(),
+                on.advertisedPeerUrls())
+            .flatMap(List::stream)
+            .toList();
+    return new RebindingGuard(own)::around;
   }
 
   /** Adds the HTTP endpoints of the seams. Call it between {@link #serve} and {@link #open}. */

@@ -20,8 +20,8 @@ public final class SecurityWarnings {
 
   static SecurityWarnings ofMember(ServerConfig config) {
     final SecurityWarnings warnings = new SecurityWarnings();
-    warnings.addPort("clientTls", CallerRules.ofClients(config));
-    warnings.addPort("peerTls", CallerRules.ofPeers(config));
+    warnings.lines.addAll(CallerRules.ofClients(config).warnings());
+    warnings.lines.addAll(CallerRules.ofPeers(config).warnings());
     OpenPeerPort.fault(config).ifPresent(warnings.lines::add);
     return warnings;
   }
@@ -47,24 +47,12 @@ public final class SecurityWarnings {
   /** For a proxy, which has one URL for clients. */
   public static SecurityWarnings ofProxy(TlsConfig tls, URI url, List<URI> metricsUrls) {
     final SecurityWarnings warnings = new SecurityWarnings();
-    warnings.addPort("clientTls", CallerRules.ofProxy(tls, url, metricsUrls));
+    warnings.lines.addAll(CallerRules.ofProxy(tls, url, metricsUrls).warnings());
     return warnings;
   }
 
   public void log() {
     lines.forEach(line -> log.warn("{}", line));
-  }
-
-  private void addPort(String name, CallerRules rules) {
-    final TlsConfig tls = rules.tls();
-    if (access.hasEmptyCaList(tls)) {
-      lines.add(
-          CallerRules.noEffect(
-              name + ".withTrustedCas",
-              "the list is empty, so they need no certificate, or any that the JVM's trust store accepts;"
-                  + " pass your CA in it"));
-    }
-    lines.addAll(rules.warnings());
   }
 
   private void addReplacedCa(CallerRules rules) {

@@ -3,6 +3,7 @@ package io.cornerstone.server.boot;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.server.EmbeddedServer;
+import io.cornerstone.server.HttpConfig;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.TlsConfig;
@@ -46,8 +47,8 @@ public abstract class ServerAccess {
 
   public abstract boolean hasAcceptedPlaceholder(JoinConfig join);
 
-  /** Returns whether the last CAs that were set are an empty list. */
-  public abstract boolean hasEmptyCaList(TlsConfig tls);
+  /** Returns whether the user has set the allowed hosts. */
+  public abstract boolean areHostsChosen(HttpConfig http);
 
   /** Returns empty if the settings come from Java calls. */
   public abstract Optional<UnaryOperator<String>> settingNames(TlsConfig tls);

@@ -213,7 +213,7 @@ public final class HttpConnection extends ChannelDuplexHandler {
       return;
     }
     if (!rules.isHostAllowed(request.headers())) {
-      refuse(begun, 421, "host " + rules.host(request.headers()) + " is not in host-whitelist");
+      refuse(begun, 421, "host " + HttpRules.host(request.headers()) + " is not in host-whitelist");
       return;
     }
     if (!rules.isOriginAllowed(request.headers())) {

@@ -35,10 +35,12 @@ public record HttpRules(
     if (!refusesPages || origin == null || isChosen(origin)) {
       return true;
     }
-    // The owner of a page can let its DNS name point here, so a name proves nothing.
-    String host = host(headers);
-    return origin.endsWith("://" + headers.get(HttpHeaderNames.HOST))
-        && (host.equals("localhost") || InetAddresses.isUriInetAddress(host));
+    return origin.endsWith("://" + headers.get(HttpHeaderNames.HOST)) && isBeyondDns(host(headers));
+  }
+
+  /** The owner of a page can let its DNS name point here, so any other name proves nothing. */
+  static boolean isBeyondDns(String host) {
+    return host.equals("localhost") || InetAddresses.isUriInetAddress(host);
   }
 
   private boolean isChosen(String origin) {
@@ -50,7 +52,7 @@ public record HttpRules(
   }
 
   /** Returns the value of the Host header without the port. */
-  String host(HttpHeaders headers) {
+  static String host(HttpHeaders headers) {
     String host = headers.get(HttpHeaderNames.HOST, "");
     int colon = host.lastIndexOf(':');
     boolean hasPort = colon > host.lastIndexOf(']'); // An IPv6 address is in brackets.

@@ -10,6 +10,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The HTTP/1.1 endpoints of a port. */
 public final class HttpServices {
@@ -103,12 +104,17 @@ public final class HttpServices {
     routes.add("/version", Route.get(HttpServices::version));
   }
 
-  /** Adds the endpoints of an extension. Call it before the first connection. */
-  public void add(HttpExtension extension) {
+  /**
+   * Adds the endpoints of an extension. Call it before the first connection.
+   *
+   * @param guard wraps their handler
+   */
+  public void add(HttpExtension extension, UnaryOperator<Route.Handler> guard) {
     AtomicLong unsentBytes = new AtomicLong();
     routes.addBelow(
         extension.directory(),
-        Route.any(exchange -> HttpCall.receive(exchange, extension, unsentBytes, memory)));
+        Route.any(
+            guard.apply(exchange -> HttpCall.receive(exchange, extension, unsentBytes, memory))));
   }
 
   /** Returns the budget in which the connections count. */
