@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.server.tls.SuiteProbe;
 import io.cornerstone.server.tls.TestAuthority;
 import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -18,7 +20,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CipherSuitesIT {
   private static final List<URI> URLS = List.of(URI.create("https://127.0.0.1:0"));
 
-  private final TestAuthority authority = new TestAuthority();
+  private static final TestAuthority AUTHORITY = new TestAuthority();
+  private static final KeyStore.PrivateKeyEntry KEY = rsaKey();
+
+  private static KeyStore.PrivateKeyEntry rsaKey() {
+    try {
+      return AUTHORITY.issueWithKey("RSA", "server", "127.0.0.1");
+    } catch (GeneralSecurityException e) {
+      throw new AssertionError(e);
+    }
+  }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -97,10 +108,9 @@ class CipherSuitesIT {
         .withListeners(ListenerConfig.DEFAULT.withPeerUrls(URLS));
   }
 
-  private TlsConfig tls(boolean isMutual) throws Exception {
-    final TlsConfig tls =
-        TlsConfig.DEFAULT.withCertificate(authority.issueWithKey("RSA", "server", "127.0.0.1"));
-    return isMutual ? tls.withTrustedCas(List.of(authority.certificate())) : tls;
+  private static TlsConfig tls(boolean isMutual) {
+    final TlsConfig tls = TlsConfig.DEFAULT.withCertificate(KEY);
+    return isMutual ? tls.withTrustedCas(List.of(AUTHORITY.certificate())) : tls;
   }
 
   private void assertAccepted(TlsConfig tls, String... suites) throws Exception {
