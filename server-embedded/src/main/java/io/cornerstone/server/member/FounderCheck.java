@@ -1,27 +1,30 @@
 package io.cornerstone.server.member;
 
-import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.membership.FounderAnswers;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import io.cornerstone.server.peer.PeerNetwork;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Asks the peers of a founder with an empty log, until a quorum, itself included, has answered and
- * none knows that it has served. Such a founder may have lost its disk. Runs on one executor, and
- * never blocks.
+ * Asks the peers of a founder with an empty log, until the {@link FounderAnswers} suffice and none
+ * knows that it has served. Such a founder may have lost its disk. Runs on one executor, and never
+ * blocks.
  */
 final class FounderCheck {
   private static final ServerLog log = ServerLog.of(FounderCheck.class);
 
   /** One round for each heartbeat, so 5 s by default. Founders rarely start at the same moment. */
   private static final int ROUNDS_BEFORE_LOG = 50;
+
+  /** A minute by default. */
+  private static final int ROUNDS_BETWEEN_LOGS = 600;
 
   private final InitialCluster initial;
   private final Rule rule;
@@ -30,7 +33,8 @@ final class FounderCheck {
   private final MemberOptions options;
   private final Runnable onPassed;
   private final Consumer<IOException> onRefused;
-  private final Map<Long, ClusterIntroduction> answers = new TreeMap<>();
+  private final FounderAnswers answers;
+  private final Set<Long> asked = new TreeSet<>(); // Asked again in each round, as members change.
   private volatile boolean isOver;
   private long rounds;
 
@@ -54,6 +58,7 @@ final class FounderCheck {
     this.options = options;
     this.onPassed = onPassed;
     this.onRefused = onRefused;
+    this.answers = new FounderAnswers(initial);
   }
 
   /** Any thread, after the start of the network. */
@@ -61,11 +66,18 @@ final class FounderCheck {
     executor.execute(this::round);
   }
 
-  /** Asks a peer that has just connected, without waiting for the next round. Any thread. */
+  /**
+   * Asks a peer that has just connected, without waiting for the next round. It may be no founder,
+   * and the only one that is left. Any thread.
+   */
   void connected(long member) {
     if (!isOver) {
       executor.execute(
-          () -> silent().stream().filter(peer -> peer.getID() == member).forEach(this::ask));
+          () -> {
+            if (!answers.has(member)) {
+              ask(member);
+            }
+          });
     }
   }
 
@@ -73,29 +85,51 @@ final class FounderCheck {
     if (isOver) {
       return;
     }
-    if (++rounds == ROUNDS_BEFORE_LOG) {
+    if (++rounds % ROUNDS_BETWEEN_LOGS == ROUNDS_BEFORE_LOG) {
+      logWait();
+    }
+    answers.silent().forEach(peer -> asked.add(peer.getID()));
+    List.copyOf(asked).forEach(this::ask);
+    executor.schedule(options.heartbeatInterval(), this::round);
+  }
+
+  private void logWait() {
+    final List<String> silent =
+        answers.silent().stream()
+            .map(peer -> "%s (%x)".formatted(peer.getName(), peer.getID()))
+            .toList();
+    if (answers.hasClusterServed()) {
+      log.warn(
+          "the log is empty and the cluster has served, so the member waits until all others have"
+              + " answered. Start the silent ones, or remove those that are gone with"
+              + " \"cornerstone ctl member remove\". If the others have lost their majority for"
+              + " good, start one of them with --force-new-cluster or"
+              + " ClusterConfig.withForcesNewCluster: name={} silent={}",
+          options.name(),
+          silent);
+    } else {
       log.info(
           "the log is empty, so the member waits until a quorum of the initial members has"
               + " answered: name={} silent={}",
           options.name(),
-          silent().stream().map(Member::getName).toList());
+          silent);
     }
-    silent().forEach(this::ask);
-    executor.schedule(options.heartbeatInterval(), this::round);
   }
 
-  private List<Member> silent() {
-    return initial.members().stream()
-        .filter(peer -> peer.getID() != initial.identity().memberId())
-        .filter(peer -> !answers.containsKey(peer.getID()))
-        .toList();
-  }
-
-  private void ask(Member peer) {
+  private void ask(long peer) {
+    asked.add(peer);
+    final boolean hasAnswered = answers.has(peer);
     var unused =
         peers
-            .introduce(peer.getID(), options.requestTimeout())
-            .thenAccept(answer -> executor.execute(() -> answered(peer.getID(), answer)));
+            .introduce(peer, options.requestTimeout())
+            .whenComplete(
+                (answer, failure) -> {
+                  if (failure == null) {
+                    executor.execute(() -> answered(peer, answer));
+                  } else if (hasAnswered) {
+                    executor.execute(() -> answers.forget(peer));
+                  }
+                });
   }
 
   private void answered(long peer, ClusterIntroduction answer) {
@@ -104,13 +138,13 @@ final class FounderCheck {
     }
     answers.put(peer, answer);
     try {
-      rule.check(initial, List.copyOf(answers.values()));
+      rule.check(initial, answers.all());
     } catch (IOException refusal) {
       isOver = true;
       onRefused.accept(refusal);
       return;
     }
-    if (1 + answers.size() > initial.members().size() / 2) {
+    if (answers.suffice()) {
       isOver = true;
       onPassed.run();
     }

@@ -45,8 +45,9 @@ public record MemberStart(
     }
 
     /**
-     * Whether a founder with an empty log takes part in Raft only after a quorum has confirmed that
-     * it has not served. Static membership needs that, since a lost disk does not change the id.
+     * Whether a founder with an empty log takes part in Raft only after its peers have confirmed
+     * that it has not served. Static membership needs that, since a lost disk does not change the
+     * id.
      */
     default boolean needsConfirmation() {
       return false;

@@ -64,6 +64,11 @@ record PeerEvents(
   }
 
   @Override
+  public boolean followsAnnouncedUrls() {
+    return !gate.isOpen();
+  }
+
+  @Override
   public void unreachable(long member) {
     raft.unreachable(member);
   }
@@ -71,7 +76,7 @@ record PeerEvents(
   @Override
   public IncomingSnapshot snapshot(long from, long term, SnapshotMeta meta) {
     if (!gate.isOpen()) {
-      return new RefusedSnapshot("the member waits for a quorum of the initial members");
+      return new RefusedSnapshot("the member waits for the answers of its peers");
     }
     versions.snapshotArrives();
     return snapshotLog.logging(snapshots.begin(from, term, meta), from, meta.last().index());

@@ -62,7 +62,7 @@ public final class ServedCheck {
   }
 
   /** A peer lists a founder until its removal. One that needs a first snapshot lists nobody. */
-  private static boolean hasRemovedFounder(ClusterIntroduction answer, long clusterId, long id) {
+  static boolean hasRemovedFounder(ClusterIntroduction answer, long clusterId, long id) {
     return answer.clusterId() == clusterId
         && !answer.members().isEmpty()
         && answer.members().stream().noneMatch(member -> member.getID() == id);

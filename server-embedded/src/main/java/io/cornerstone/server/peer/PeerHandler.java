@@ -23,6 +23,14 @@ public interface PeerHandler {
    */
   default void connected(long member) {}
 
+  /**
+   * Returns whether the network also calls members at the URLs that they announce. A founder with
+   * an empty log needs that, since it knows only their initial URLs.
+   */
+  default boolean followsAnnouncedUrls() {
+    return false;
+  }
+
   /** Reports that messages to a member were lost. */
   void unreachable(long member);
 

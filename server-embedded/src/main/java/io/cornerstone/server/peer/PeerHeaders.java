@@ -119,7 +119,12 @@ final class PeerHeaders implements ServerInterceptor {
     final long sender = id(headers, SENDER);
     final Status tooOld = VersionHeaders.refusal(headers, self.versions());
     return switch (table.standing(sender)) {
-      case MEMBER -> tooOld;
+      case MEMBER -> {
+        if (handler.followsAnnouncedUrls()) {
+          table.follow(sender, urls(headers));
+        }
+        yield tooOld;
+      }
       case REMOVED -> removal(sender);
       case STRANGER ->
           tooOld != null || (sender != 0 && table.meet(sender, urls(headers)))

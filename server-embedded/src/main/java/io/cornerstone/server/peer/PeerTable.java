@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,13 @@ final class PeerTable {
   @GuardedBy("lock")
   private SortedMap<Long, List<URI>> members;
 
+  /**
+   * The URLs at which members were found instead of their listed ones. They stay until the list has
+   * them, since a replay of the log first brings the old ones again.
+   */
+  @GuardedBy("lock")
+  private final Map<Long, List<URI>> moved = new TreeMap<>();
+
   private volatile List<String> ownUrls;
   private volatile Set<Long> removed = Set.of();
   private volatile NavigableMap<Long, Peer> peers = Collections.emptyNavigableMap();
@@ -88,12 +96,33 @@ final class PeerTable {
   void update(List<String> own, SortedMap<Long, List<URI>> others, Set<Long> removedIds) {
     synchronized (lock) {
       members = new TreeMap<>(others);
+      moved.entrySet().removeIf(one -> one.getValue().equals(others.get(one.getKey())));
+      members.replaceAll((member, urls) -> joined(moved.getOrDefault(member, List.of()), urls));
     }
     removed = Set.copyOf(removedIds);
     if (!own.isEmpty()) {
       ownUrls = List.copyOf(own);
     }
     reconcile();
+  }
+
+  /** Also calls a member at the URLs that it has announced. */
+  void follow(long member, List<URI> announced) {
+    synchronized (lock) {
+      final List<URI> known = members.get(member);
+      if (known == null || known.containsAll(announced)) {
+        return;
+      }
+      moved.put(member, announced);
+      members.put(member, joined(announced, known));
+    }
+    reconcile();
+  }
+
+  private static List<URI> joined(List<URI> first, List<URI> second) {
+    return first.isEmpty()
+        ? second
+        : Stream.concat(first.stream(), second.stream()).distinct().toList();
   }
 
   /** Returns the URLs that this member announces to others. */

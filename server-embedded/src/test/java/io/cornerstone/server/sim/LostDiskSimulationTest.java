@@ -3,6 +3,7 @@ package io.cornerstone.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.server.auth.Identity;
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,6 +62,55 @@ class LostDiskSimulationTest {
           assertThatThrownBy(() -> wiped.open(wiped.disk().kill()))
               .hasMessageContaining("its peers refused it at an earlier start");
         });
+  }
+
+  /** A peer that is cut off from the start of a late founder never learns that it has served. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aPeerThatHasMissedTheFirstStartDoesNotAdmitTheEmptyMember(long seed) {
+    final Scenario story = Scenario.in(new SimWorld(seed, 3));
+    final SimWorld world = story.world();
+    final SimMember witness = story.member(0);
+    final SimMember late = story.member(1);
+    final SimMember lagging = story.member(2);
+    List.of(witness, lagging).forEach(SimMember::start);
+    story.await(story.running(lagging).ready());
+    story.insist("a write", () -> story.beginPut(lagging, "early", 0));
+    world.run(SimWorld.SECOND);
+    story.life(lagging).scheduler().stall("raft", Long.MAX_VALUE / 2); // It still answers calls.
+    late.start();
+    story.await(story.running(late).ready());
+    story.insist("the write", () -> story.beginPut(late, "confirmed", 0));
+    List.of(witness, lagging).forEach(member -> member.crash(false));
+    late.wipe();
+
+    List.of(late, lagging).forEach(SimMember::start);
+    world.run(10 * SimWorld.SECOND);
+    witness.start();
+
+    story.await("the refusal", () -> late.life() == null);
+    assertThat(late.lastFailure()).hasMessageContaining("has already been bootstrapped");
+    story.insist("a later write", () -> story.beginPut(lagging, "later", 0));
+    assertThat(story.await(story.get(lagging, "confirmed")).kvs()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aLateFounderWaitsForAnAbsentOneUntilThatIsRemoved(long seed) {
+    final Scenario story = Scenario.in(new SimWorld(seed, 5));
+    final SimMember first = story.member(0);
+    final SimMember late = story.member(3);
+    story.world().members().subList(0, 3).forEach(SimMember::start);
+    story.world().members().subList(0, 3).forEach(one -> story.await(story.running(one).ready()));
+
+    late.start();
+    story.world().run(10 * SimWorld.SECOND);
+    assertThat(story.running(late).ready()).isNotDone();
+
+    story.insist(
+        "the removal",
+        () -> story.running(first).membership().remove(story.member(4).id(), Identity.NONE));
+    story.await(story.running(late).ready());
   }
 
   /** A founder that has published its URLs must not look like one that has lost its disk. */
