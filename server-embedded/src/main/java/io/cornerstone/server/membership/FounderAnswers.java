@@ -70,7 +70,7 @@ public final class FounderAnswers {
           .filter(member -> hasServed(member) && !member.getIsLearner())
           .forEach(voter -> peers.put(voter.getID(), voter));
     }
-    peers.remove(initial.identity().memberId());
+    peers.remove(initial.self().getID());
     return peers.values().stream()
         .filter(peer -> !has(peer.getID()) && !isRemovedFounder(peer.getID()))
         .toList();

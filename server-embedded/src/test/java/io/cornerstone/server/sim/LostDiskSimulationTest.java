@@ -3,6 +3,7 @@ package io.cornerstone.server.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.server.StartWarnings;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -111,6 +113,33 @@ class LostDiskSimulationTest {
         "the removal",
         () -> story.running(first).membership().remove(story.member(4).id(), Identity.NONE));
     story.await(story.running(late).ready());
+  }
+
+  @Test
+  void aWaitingFounderNamesTheRemediesEachMinute() throws Exception {
+    final Scenario story = Scenario.in(new SimWorld(seeds().getFirst(), 3));
+    final SimMember absent = story.member(0);
+    final SimMember present = story.member(1);
+    List.of(absent, present).forEach(SimMember::start);
+    story.await(story.running(present).ready());
+    absent.crash(false);
+
+    final List<String> lines =
+        StartWarnings.with(
+            "waits until all others have answered",
+            () -> {
+              story.member(2).start();
+              story.world().run(100 * SimWorld.SECOND);
+              return () -> {};
+            });
+
+    assertThat(lines)
+        .hasSize(2)
+        .allSatisfy(
+            line ->
+                assertThat(line)
+                    .contains(Long.toHexString(absent.id()), "member remove", "force-new-cluster")
+                    .doesNotContain(Long.toHexString(present.id())));
   }
 
   /** A founder that has published its URLs must not look like one that has lost its disk. */
