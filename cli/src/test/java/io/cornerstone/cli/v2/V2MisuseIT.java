@@ -95,7 +95,7 @@ class V2MisuseIT {
 
   @Test
   void pipelinedPollsEndWithTheirClient() throws IOException {
-    String poll = "GET /v2/keys/k?wait=true HTTP/1.1\r\nHost: x\r\n\r\n";
+    String poll = "GET /v2/keys/k?wait=true HTTP/1.1\r\nHost: localhost\r\n\r\n";
     try (Socket socket = new Socket(http.url().getHost(), http.url().getPort())) {
       socket.setSoTimeout((int) V2Http.TIMEOUT.toMillis());
       socket.getOutputStream().write(poll.repeat(3).getBytes(ISO_8859_1));

@@ -218,7 +218,7 @@ class V2ServerIT {
     socket.setReceiveBufferSize(4096);
     socket
         .getOutputStream()
-        .write(("GET /v2/keys" + target + " HTTP/1.1\r\nHost: x\r\n\r\n").getBytes(UTF_8));
+        .write(("GET /v2/keys" + target + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(UTF_8));
     assertThat(socket.getInputStream().readNBytes(12)).asString(UTF_8).isEqualTo("HTTP/1.1 200");
     return socket;
   }
