@@ -11,6 +11,8 @@ import kotlin.time.toJavaDuration
  * Runs [work] on the calling thread under the lock or the permits, and returns its result. This is
  * [CoordinatedAccess.call] without type arguments. In a coroutine, use [withLockSuspending].
  *
+ * In an open Spring transaction, an exclusive lock lasts until that transaction has ended.
+ *
  * @param timeout how long to wait for the lock; zero or more. It does not limit the work.
  * @throws java.util.concurrent.TimeoutException if the lock was not acquired
  * @throws io.cornerstone.recipes.HoldLostException if the lock was lost; the work is interrupted

@@ -11,8 +11,10 @@ import io.cornerstone.recipes.coordinator.internal.AwaitedStage;
 import io.cornerstone.recipes.coordinator.internal.ClusterLock;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.DetachedHold;
+import io.cornerstone.recipes.coordinator.internal.KeptLocks;
 import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.recipes.coordinator.internal.LockedRun;
+import io.cornerstone.recipes.internal.commit.LockScope;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.thread.BlockingLock;
@@ -36,6 +38,11 @@ import org.jspecify.annotations.Nullable;
  * call then throws {@link HoldLostException}. It also does if the work returns, and the release
  * finds that the hold's key was deleted. If closing interrupts it, the call throws {@link
  * InterruptedException} even if the work returns. The hold is released however the work ends.
+ *
+ * <p>With the Spring Boot starter, {@code run}, {@code call} and {@code runIfFree} of an exclusive
+ * lock keep it until the open database transaction of the calling thread has ended. If the lock is
+ * lost before the commit, that transaction is rolled back with {@link HoldLostException}. Permits
+ * and read locks are released when the work ends.
  */
 public class CoordinatedAccess {
   static {
@@ -45,6 +52,17 @@ public class CoordinatedAccess {
           public AsyncAccess withoutThread(CoordinatedAccess access) {
             return access.withoutThread();
           }
+
+          @Override
+          public CoordinatedAccess ignoringTransactions(CoordinatedAccess access) {
+            return new CoordinatedAccess(
+                access.context, access.cluster, access.lock, access.holdTimeout, false);
+          }
+
+          @Override
+          public Registration keep(CoordinatedAccess access) {
+            return KeptLocks.of(access.context).keep(access.cluster, access.lock);
+          }
         });
   }
 
@@ -52,19 +70,22 @@ public class CoordinatedAccess {
   private final ClusterLock cluster;
   private final BlockingLock<Acquisition> lock;
   private final @Nullable Duration holdTimeout;
+  private final boolean joinsTransactions;
 
   /**
    * @param lock {@code cluster} itself, or a reentrant lock on it
    */
   CoordinatedAccess(Context context, ClusterLock cluster, BlockingLock<Acquisition> lock) {
-    this(context, cluster, lock, null);
+    this(context, cluster, lock, null, cluster.isExclusive());
   }
 
   private CoordinatedAccess(
       Context context,
       ClusterLock cluster,
       BlockingLock<Acquisition> lock,
-      @Nullable Duration holdTimeout) {
+      @Nullable Duration holdTimeout,
+      boolean joinsTransactions) {
+    this.joinsTransactions = joinsTransactions;
     this.holdTimeout = holdTimeout;
     this.context = context;
     this.cluster = cluster;
@@ -89,15 +110,24 @@ public class CoordinatedAccess {
    * Runs work under the lock or the permits, and waits for them without a limit, also through an
    * outage. Prefer a timeout on a thread that serves a request.
    *
+   * <p>If a Spring transaction will keep the lock, the wait ends after ten seconds, with the
+   * starter's {@code LockTimeoutException}.
+   *
    * <p>In Kotlin, {@code lock.run { }} calls this method, and not the scope function of that name.
    */
   public final void run(CoordinatedHold.Work<RuntimeException> work) throws InterruptedException {
     requireNonNull(work, "work");
+    LockScope transaction = transaction().orElse(null);
     Acquisition acquisition;
     try {
-      acquisition = lock.acquire(Deadline.never(context.client()));
+      acquisition =
+          transaction == null
+              ? lock.acquire(Deadline.never(context.client()))
+              : enter(transaction.waitLimit());
     } catch (TimeoutException e) {
-      throw new IllegalStateException("a wait without a limit has timed out", e);
+      throw transaction == null
+          ? new IllegalStateException("a wait without a limit has timed out", e)
+          : transaction.late(e);
     }
     var unused = perform(acquisition, returningTrue(work));
   }
@@ -114,13 +144,20 @@ public class CoordinatedAccess {
       Duration timeout, CoordinatedHold.Computation<T, E> work)
       throws E, InterruptedException, TimeoutException {
     requireNonNull(work, "work");
-    Acquisition acquisition;
+    return perform(enter(timeout), work);
+  }
+
+  private Acquisition enter(Duration timeout) throws InterruptedException, TimeoutException {
     try {
-      acquisition = lock.acquire(context.deadline(timeout));
+      return lock.acquire(context.deadline(timeout));
     } catch (TimeoutException e) {
       throw cluster.late(timeout, lock.obstacle());
     }
-    return perform(acquisition, work);
+  }
+
+  /** The transaction of the calling thread, if it keeps this lock. */
+  private Optional<LockScope> transaction() {
+    return joinsTransactions ? context.transactions().lockScope() : Optional.empty();
   }
 
   /**
@@ -157,7 +194,7 @@ public class CoordinatedAccess {
    * @param timeout how long to wait, as for {@link #run(Duration, CoordinatedHold.Work)}
    * @throws TimeoutException if they were not acquired; the message names a holder
    * @throws IllegalStateException if this thread would wait for a lock that it holds through {@code
-   *     run} or {@code asLock}, or if this object has a hold timeout
+   *     run} or {@code asLock} or that its transaction keeps, or if this object has a hold timeout
    */
   public final CoordinatedHold acquire(Duration timeout)
       throws InterruptedException, TimeoutException {
@@ -165,8 +202,8 @@ public class CoordinatedAccess {
     requireNoHoldTimeout("acquire");
     if (cluster.isBlockedByCaller(lock)) {
       throw new IllegalStateException(
-          "acquire is not reentrant, and would wait for %s, which this thread holds; use run or call"
-              .formatted(Printable.of(cluster.title())));
+          "acquire is not reentrant, and would wait for %s, which this thread holds; use run or call%s"
+              .formatted(Printable.of(cluster.title()), cluster.whyHeld()));
     }
     try {
       return handOver(cluster.acquireDetached(deadline));
@@ -216,7 +253,11 @@ public class CoordinatedAccess {
    */
   public final CoordinatedAccess withHoldTimeout(Duration timeout) {
     return new CoordinatedAccess(
-        context, cluster, lock, Arguments.requirePositive(timeout, "hold timeout"));
+        context,
+        cluster,
+        lock,
+        Arguments.requirePositive(timeout, "hold timeout"),
+        joinsTransactions);
   }
 
   private <T extends @Nullable Object, E extends Exception> T perform(
@@ -243,8 +284,14 @@ public class CoordinatedAccess {
             run.noteLossAtRelease();
           }
         };
+    Registration keep =
+        () ->
+            transaction()
+                .ifPresent(
+                    open -> KeptLocks.of(context).keepAfter(run, acquisition, cluster, lock, open));
     Registration entered = activity.enter();
     try (release;
+        keep;
         entered) {
       result = hold.perform(watched);
     } catch (Throwable thrown) {

@@ -297,8 +297,8 @@ public final class CoordinatedQueue<T> {
    * also by your own code, returns to its place, and the attempts of that call no longer count. The
    * call goes on after {@link Coordinator#prepareToClose}.
    *
-   * @throws IllegalStateException if the calling thread does not work under a hold, or the queue
-   *     has a visibility timeout
+   * @throws IllegalStateException if the calling thread does not work under a hold, or is in an
+   *     open Spring transaction, or the queue has a visibility timeout
    * @throws HoldLostException if an item was lost, for example with the session
    */
   public void handleInOrder(Handler<? super T> handler) throws InterruptedException {

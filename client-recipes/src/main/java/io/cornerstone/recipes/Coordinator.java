@@ -307,6 +307,8 @@ public final class Coordinator implements AutoCloseable {
    *
    * @return whether this call has run the work
    * @throws HoldLostException if the work was interrupted, or not recorded, for lack of a session
+   * @throws IllegalStateException if the work is not done yet, and the thread is in an open Spring
+   *     transaction, whose rollback would leave it recorded; begin the transaction inside the work
    */
   @CanIgnoreReturnValue
   public <E extends Exception> boolean once(String name, CoordinatedHold.Work<E> work)

@@ -69,6 +69,7 @@ final class RunOnce {
     }
     boolean isLogged = false;
     while (!isDone(deadline)) {
+      requireNoTransaction();
       try {
         return lock.<Boolean, Exception>call(
             Collections.min(List.of(ROUND, deadline.left())),
@@ -97,6 +98,14 @@ final class RunOnce {
       }
     }
     return false;
+  }
+
+  private void requireNoTransaction() {
+    if (context.transactions().isOpen()) {
+      throw new IllegalStateException(
+          "once would record %s as done even if the transaction of this thread is rolled back; the transaction belongs inside the work, so call once outside of it"
+              .formatted(Printable.of(name)));
+    }
   }
 
   private String late(Deadline deadline, @Nullable String obstacle) {

@@ -179,7 +179,7 @@ public final class CornerstoneAutoConfiguration {
   @Bean
   static TransactionSetup cornerstoneTransactionSetup(
       ObjectProvider<CornerstoneProperties> properties) {
-    return new TransactionSetup(() -> properties.getObject().afterCommitBuffer());
+    return new TransactionSetup(properties::getObject);
   }
 
   @Bean

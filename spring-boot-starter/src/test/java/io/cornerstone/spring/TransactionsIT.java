@@ -15,6 +15,7 @@ import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.testkit.namespace.TestNamespace;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -400,7 +401,7 @@ class TransactionsIT {
     work.onNextDelivery(
         item -> {
           book();
-          ((Delivery<?>) item).ack().join();
+          ((Delivery<?>) item).postpone(Duration.ofHours(1)).join();
         });
 
     APP.other().queue("bookings", Codec.UTF8).put("\"a\"");

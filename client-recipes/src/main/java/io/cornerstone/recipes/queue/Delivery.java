@@ -71,6 +71,9 @@ public interface Delivery<T> extends Hold {
    * io.cornerstone.client.IndeterminateException} if the session ended before the cluster answered,
    * and with another {@link io.cornerstone.client.EtcdException} if the cluster refuses the
    * transaction; the item can then be acknowledged or given back by another call.
+   *
+   * @throws IllegalStateException if the thread is in an open Spring transaction, since a failed
+   *     commit would lose the item. The delivery goes on, so acknowledge it after the commit
    */
   @CanIgnoreReturnValue
   CompletableFuture<Void> ack(List<Op> results);

@@ -71,6 +71,16 @@ final class DeliveryEnd {
    */
   private @Nullable IndeterminateException ackDoubt;
 
+  /** The outcome of the latest acknowledgement; null before the first one. */
+  private volatile @Nullable CompletableFuture<?> lastAck;
+
+  /** Whether an acknowledgement has removed the item. */
+  enum Acknowledged {
+    YES,
+    NO,
+    UNKNOWN
+  }
+
   private enum State {
     OPEN,
     SETTLING,
@@ -118,6 +128,21 @@ final class DeliveryEnd {
     return last != null && last.kind() != Kind.TIMEOUT;
   }
 
+  /** Completes at once, unless an acknowledgement is under way. Never fails. */
+  CompletableFuture<Acknowledged> acknowledgement() {
+    CompletableFuture<?> ack = lastAck;
+    if (ack == null) {
+      return ParkingFuture.completedFuture(Acknowledged.NO);
+    }
+    return ack.handle(
+        (done, failure) -> {
+          if (failure == null) {
+            return Acknowledged.YES;
+          }
+          return failure instanceof IndeterminateException ? Acknowledged.UNKNOWN : Acknowledged.NO;
+        });
+  }
+
   void expectDeletion() {
     hold.expectDeletion();
     steps.execute(() -> settlement = settlement == null ? new Settlement(Kind.ACK) : settlement);
@@ -130,6 +155,7 @@ final class DeliveryEnd {
   CompletableFuture<Void> ack(List<Op> results) {
     List<Op> ops = Stream.concat(results.stream(), item.ackOps().stream()).toList();
     Settlement next = new Settlement(Kind.ACK);
+    lastAck = next.done();
     Runnable start =
         results.isEmpty()
             ? () -> await(handedOff(commitAck(guarded(ops))), new Ending(this, ops, next))
@@ -141,6 +167,7 @@ final class DeliveryEnd {
   /** Completes with what the caller has to send; empty if another settlement came first. */
   CompletableFuture<Optional<Ending>> beginAck(CompletableFuture<ReleaseOutcome> done) {
     Settlement next = new Settlement(Kind.ACK, done);
+    lastAck = done;
     CompletableFuture<Optional<Ending>> begun = new ParkingFuture<>();
     begin(
         next,

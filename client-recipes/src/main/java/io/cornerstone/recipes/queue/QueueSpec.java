@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.environment.BackoffPolicy;
 import io.cornerstone.internal.environment.TimeLimits;
+import io.cornerstone.recipes.internal.commit.CallerTransactions;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.work.Attempts;
 import io.cornerstone.recipes.queue.internal.QueueAccess;
@@ -26,11 +27,21 @@ record QueueSpec<T>(
     RecentRevision recent,
     Attempts attempts,
     SharedAcks acks,
+    CallerTransactions transactions,
     AtomicReference<Runnable> onFailure) {
   /** Longer delays saturate, so that their end fits into a key. */
   private static final long DELAY_MILLIS_MAX = Long.MAX_VALUE / 2;
 
   QueueSpec(QueueKeys layout, Codec<T> codec, QueueOptions options, InstantSource clock) {
+    this(layout, codec, options, clock, new CallerTransactions());
+  }
+
+  QueueSpec(
+      QueueKeys layout,
+      Codec<T> codec,
+      QueueOptions options,
+      InstantSource clock,
+      CallerTransactions transactions) {
     this(
         layout,
         codec,
@@ -39,7 +50,16 @@ record QueueSpec<T>(
         new RecentRevision(clock),
         QueueAccess.attempts(options),
         new SharedAcks(),
+        transactions,
         new AtomicReference<>(() -> {}));
+  }
+
+  /** Refuses an acknowledgement that a failed commit of the caller would make untrue. */
+  void requireNoTransaction() {
+    if (transactions.isOpen()) {
+      throw new IllegalStateException(
+          "ack() would remove the item even if the transaction of this thread is rolled back; call it after the transaction, or let the handler just return");
+    }
   }
 
   void reportFailure() {

@@ -49,6 +49,7 @@ final class TakenItem<T> extends AbstractHold
   private final Slot seat = new Slot();
   private final DeliveryEnd end;
   private volatile boolean wasEndedWhileHeld;
+  private volatile boolean wasGivenBackWhileHeld;
   private volatile boolean wasBuriedWhileHeld;
   private volatile @Nullable Duration postponement;
 
@@ -221,6 +222,12 @@ final class TakenItem<T> extends AbstractHold
 
   @Override
   public CompletableFuture<Void> ack(List<Op> results) {
+    spec.requireNoTransaction();
+    return ackHandled(results);
+  }
+
+  /** For a worker, whose thread may be in a transaction that has nothing to do with the item. */
+  CompletableFuture<Void> ackHandled(List<Op> results) {
     List<Op> copy = List.copyOf(results);
     beforeEnd();
     return end.ack(copy);
@@ -282,8 +289,9 @@ final class TakenItem<T> extends AbstractHold
   }
 
   private CompletableFuture<ReleaseOutcome> giveBack(GiveBack way) {
-    if (way.isFinal() && isHeld()) {
-      wasBuriedWhileHeld = true;
+    if (isHeld()) {
+      wasBuriedWhileHeld = way.isFinal();
+      wasGivenBackWhileHeld = true;
     }
     beforeEnd();
     return end.giveBack(way, work::stopOthers);
@@ -299,6 +307,16 @@ final class TakenItem<T> extends AbstractHold
   /** Whether a call has acknowledged the item or given it back before any loss was known. */
   boolean wasEndedWhileHeld() {
     return wasEndedWhileHeld;
+  }
+
+  /** Whether such a call has given the item back. */
+  boolean wasGivenBackWhileHeld() {
+    return wasGivenBackWhileHeld;
+  }
+
+  /** See {@link DeliveryEnd#acknowledgement}. */
+  CompletableFuture<DeliveryEnd.Acknowledged> acknowledgement() {
+    return end.acknowledgement();
   }
 
   /** Whether such a call has made the item a dead letter. */

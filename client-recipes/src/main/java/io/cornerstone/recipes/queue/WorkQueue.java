@@ -94,7 +94,6 @@ public final class WorkQueue<T> implements AutoCloseable {
   private final QueueSpec<T> spec;
   private final SharedStates states;
   private final PutTracer tracer;
-  private final CallerTransactions transactions;
   private final SharedStates.Handle<Producer> producer;
   private final SharedStates.Handle<Takers<T>> takers;
   private final SharedStates.Handle<ItemCounts> counts;
@@ -120,11 +119,11 @@ public final class WorkQueue<T> implements AutoCloseable {
             new QueueKeys(name),
             requireNonNull(codec, "codec"),
             requireNonNull(options, "options"),
-            JobClock.of(sessions.client()));
+            JobClock.of(sessions.client()),
+            SessionAccess.get()
+                .attachment(sessions, CallerTransactions.class, CallerTransactions::new));
     this.states = SharedStates.of(sessions);
     this.tracer = PutTracer.of(sessions);
-    this.transactions =
-        SessionAccess.get().attachment(sessions, CallerTransactions.class, CallerTransactions::new);
     this.producer =
         states.handle(new Object(), () -> new Producer(sessions, spec), Producer::close);
     this.takers =
@@ -234,7 +233,7 @@ public final class WorkQueue<T> implements AutoCloseable {
             canWait,
             canWait && timeout == null && options.resends(),
             stored);
-    transactions.onImmediateWrite(CallerTransactions.Recipe.QUEUE, name());
+    spec.transactions().onImmediateWrite(CallerTransactions.Recipe.QUEUE, name());
     var unusedUse = producer.during(open -> open.put(put, timeout));
     return result;
   }
@@ -328,8 +327,11 @@ public final class WorkQueue<T> implements AutoCloseable {
    * Acknowledges deliveries, up to 32 with one request. Each succeeds or fails alone, as with
    * {@link Delivery#ack()}. The future completes after all of them, and fails if one has failed;
    * {@code ack()} of a delivery then tells its outcome.
+   *
+   * @throws IllegalStateException in an open Spring transaction; nothing is acknowledged
    */
   public CompletableFuture<Void> ackAll(Collection<? extends Delivery<T>> deliveries) {
+    spec.requireNoTransaction();
     return AckBatches.ackAll(List.copyOf(deliveries));
   }
 

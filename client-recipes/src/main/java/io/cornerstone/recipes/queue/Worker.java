@@ -22,6 +22,7 @@ import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
 import io.cornerstone.recipes.internal.work.WorkerSeries;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
+import io.cornerstone.recipes.queue.DeliveryEnd.Acknowledged;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -212,7 +213,7 @@ public final class Worker<T> implements AutoCloseable {
       hasHandlerEndedDelivery = item.wasEndedWhileHeld();
       return switch (attempts.after(item.deliveries(), end)) {
         case DONE -> {
-          CompletableFuture<Void> acknowledged = item.ack(results);
+          CompletableFuture<Void> acknowledged = item.ackHandled(results);
           if (results.isEmpty()) { // Results can be refused, and the item then returns.
             takeNext.run();
           }
@@ -226,10 +227,20 @@ public final class Worker<T> implements AutoCloseable {
 
     private CompletableFuture<?> fail(WorkEnd end) {
       if (end instanceof WorkEnd.Failed failed) {
-        failed.context().run(() -> log(failed.failure()));
-        return item.fail(failed.failure());
+        return fail(failed.failure(), failed.context());
       }
       return giveBack(Attempts.failureOf(end));
+    }
+
+    /** The line waits for an acknowledgement that is under way, to state what has become of it. */
+    private CompletableFuture<Void> fail(Throwable failure, LogContext context) {
+      boolean isLast =
+          item.wasGivenBackWhileHeld()
+              ? item.wasBuriedWhileHeld()
+              : attempts.isLast(item.deliveries(), failure);
+      var unused =
+          item.acknowledgement().thenAccept(ack -> context.run(() -> log(failure, ack, isLast)));
+      return item.fail(failure);
     }
 
     /** Returns the item to its place, and does not count the delivery. */
@@ -237,19 +248,30 @@ public final class Worker<T> implements AutoCloseable {
       if (end.isShutdown()) {
         closeAsync(); // Or else this worker would take the item again at once.
       }
-      end.fault()
-          .ifPresent(
-              thrown ->
-                  LOG.info(
-                      "a handler has thrown during the shutdown; its item returns uncounted: {}",
-                      Failures.describe(thrown)));
+      end.fault().ifPresent(this::logDuringShutdown);
       return item.undo();
+    }
+
+    private void logDuringShutdown(Throwable thrown) {
+      String otherwise = item.wasGivenBackWhileHeld() ? "was given back" : "returns uncounted";
+      var unused =
+          item.acknowledgement()
+              .thenAccept(
+                  ack ->
+                      LOG.info(
+                          "a handler has thrown during the shutdown; its item {}: {}",
+                          switch (ack) {
+                            case YES -> "was acknowledged";
+                            case UNKNOWN -> "may have been acknowledged";
+                            case NO -> otherwise;
+                          },
+                          Failures.describe(thrown)));
     }
 
     private CompletableFuture<Void> giveBack(Throwable failure) {
       boolean isOwnEnd = hasHandlerEndedDelivery && failure instanceof HoldLostException;
       if (!isOwnEnd) {
-        LogContext.ofThisThread().run(() -> log(failure));
+        return fail(failure, LogContext.ofThisThread());
       } else if (item.wasBuriedWhileHeld()) {
         LogContext.ofThisThread().run(this::logOwnDeadLetter);
       }
@@ -265,17 +287,26 @@ public final class Worker<T> implements AutoCloseable {
           item.deliveries());
     }
 
-    private void log(Throwable failure) {
-      boolean isLast = attempts.isLast(item.deliveries(), failure);
-      if (failure instanceof HoldLostException && item.isLost() && !isLast) {
+    private void log(Throwable failure, Acknowledged ack, boolean isLast) {
+      if (ack == Acknowledged.NO
+          && failure instanceof HoldLostException
+          && item.isLost()
+          && !isLast) {
         LOG.info(
             "an item was lost while it was handled: queue={}, item={}",
             queue.name(),
             item.itemId());
       } else {
         LOG.warn(
-            "an item was not handled and {}: queue={}, item={}, deliveries={}",
-            isLast ? "becomes a dead letter" : "will be delivered again",
+            "{}: queue={}, item={}, deliveries={}",
+            switch (ack) {
+              case YES -> "a handler has failed, but its item was acknowledged and does not return";
+              case UNKNOWN ->
+                  "an item may have been acknowledged, since the cluster has not answered";
+              case NO ->
+                  "an item was not handled and "
+                      + (isLast ? "becomes a dead letter" : "will be delivered again");
+            },
             queue.name(),
             item.itemId(),
             item.deliveries(),

@@ -5,6 +5,7 @@ import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.CoordinatedLock;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.spring.internal.Calls;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -177,7 +178,7 @@ final class RegistryLock implements Lock {
     boolean isInterrupted = Thread.interrupted();
     AtomicReference<Hold> found = new AtomicReference<>();
     try {
-      var unused = lock.runIfFree(found::set);
+      var unused = LockAccess.get().ignoringTransactions(lock).runIfFree(found::set);
     } catch (InterruptedException e) {
       isInterrupted = true;
     } catch (HoldLostException | TimeoutException e) {

@@ -37,7 +37,7 @@ import org.springframework.context.ApplicationContext;
  * @param readyTimeout Time after which listeners, jobs and campaigns begin although the
  *     application's runners have not returned.
  * @param holdUntilCommit Whether a lock or leadership lasts until the end of a caller's transaction
- *     that the annotated method joins.
+ *     that an annotated method, or the work of a lock's run or call, joins.
  * @param afterCommitBuffer Number of items of committed transactions that can wait in memory while
  *     the cluster is unavailable. With zero, putAfterCommit throws in an outage.
  * @param background The work that the starter begins by itself.

@@ -77,8 +77,8 @@ public record AsyncAccess(
     if (held == null) {
       if (timeout != null && cluster.isBlockedByCaller(lock)) {
         throw new IllegalStateException(
-            "a coroutine would wait forever for %s, which its thread holds through a blocking call; use withLockSuspending for both, or neither"
-                .formatted(Printable.of(cluster.title())));
+            "a coroutine would wait forever for %s, which its thread holds through a blocking call; use withLockSuspending for both, or neither%s"
+                .formatted(Printable.of(cluster.title()), cluster.whyHeld()));
       }
       return wait.start(lock.gate(), wait::requestFromCluster);
     }

@@ -287,8 +287,24 @@ public final class ClusterLock implements LockSource<Acquisition> {
           "a blocking call would wait forever for %s, which its coroutine holds; use withLockSuspending for both, or neither"
               .formatted(Printable.of(title())));
     }
+    Optional<String> kept = KeptLocks.of(context).obstacleTo(this);
+    if (kept.isPresent()) { // A lock and a cohort lock of one name do not enter each other.
+      throw new IllegalStateException(
+          "this call would wait for %s, but %s; use either lock or cohortLock for that name"
+              .formatted(Printable.of(title()), kept.get()));
+    }
     NestedWaits waits = nestedWaits();
     return waits == null ? new Slot() : waits.await(names);
+  }
+
+  @Override
+  public String whyHeld() {
+    return KeptLocks.of(context).obstacleTo(this).map(cause -> "; " + cause).orElse("");
+  }
+
+  /** Whether one thread holds it alone. Readers and permits do not order writes to a database. */
+  public boolean isExclusive() {
+    return use != NameUse.SEMAPHORE && !isShared();
   }
 
   @Override

@@ -2,12 +2,13 @@ package io.cornerstone.recipes.coordinator.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.CoordinatedAccess;
 import java.lang.invoke.MethodHandles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operation of a {@link CoordinatedAccess} that its public API lacks. That class registers the
+ * The operations of a {@link CoordinatedAccess} that its public API lacks. That class registers the
  * implementation when it is initialized.
  */
 public abstract class LockAccess {
@@ -32,4 +33,10 @@ public abstract class LockAccess {
 
   /** The same lock or permits, for work that has no thread of its own. */
   public abstract AsyncAccess withoutThread(CoordinatedAccess access);
+
+  /** The same lock, which the transaction of a caller does not keep. */
+  public abstract CoordinatedAccess ignoringTransactions(CoordinatedAccess access);
+
+  /** Keeps a lock that the calling thread holds, until any thread closes the result, once. */
+  public abstract Registration keep(CoordinatedAccess access);
 }

@@ -99,6 +99,17 @@ public final class LockedRun implements Registration {
     }
   }
 
+  /** Whether the work has run, and still had its hold when it ended. */
+  boolean hasEndedUnderHold() {
+    return held != null;
+  }
+
+  /** Whether the watchdog of the hold has stopped the work. */
+  boolean isLost() {
+    Execution run = execution;
+    return run != null && run.has(Reason.HOLD_LOST);
+  }
+
   /** Reports that the release after the work has found the hold gone. */
   public void noteLossAtRelease() {
     Hold hold = held;

@@ -1,17 +1,24 @@
 package io.cornerstone.recipes.internal.commit;
 
 import io.cornerstone.internal.text.Printable;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties the writes of a coordinator to the database transactions of their callers. It is an
- * attachment of the coordinator's sessions; the Spring Boot starter supplies the transactions.
+ * Ties the writes and locks of a coordinator to the database transactions of their callers. It is
+ * an attachment of the coordinator's sessions; the Spring Boot starter supplies the transactions.
  */
 public final class CallerTransactions {
   private volatile @Nullable Framework framework;
 
   /** Knows the transaction of the calling thread. */
   public interface Framework {
+    /** Whether there is an actual transaction that can write, and is not committing yet. */
+    boolean isOpen();
+
+    /** Empty unless the transaction is open, and locks are to last until its end. */
+    Optional<LockScope> lockScope();
+
     /** Sends the write after the commit, or at once if there is no transaction. */
     void sendAfterCommit(DeferredWrite write);
 
@@ -44,6 +51,17 @@ public final class CallerTransactions {
 
   public void bind(Framework framework) {
     this.framework = framework;
+  }
+
+  /** See {@link Framework#isOpen}. False if this coordinator cannot see transactions. */
+  public boolean isOpen() {
+    Framework bound = framework;
+    return bound != null && bound.isOpen();
+  }
+
+  public Optional<LockScope> lockScope() {
+    Framework bound = framework;
+    return bound == null ? Optional.empty() : bound.lockScope();
   }
 
   public void sendAfterCommit(DeferredWrite write) {

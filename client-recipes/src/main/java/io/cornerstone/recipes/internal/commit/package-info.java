@@ -1,4 +1,4 @@
-/** Plumbing that sends writes after the commit of a database transaction. Not API. */
+/** Plumbing that ties writes and locks to the end of a database transaction. Not API. */
 @NullMarked
 package io.cornerstone.recipes.internal.commit;
 

@@ -4,6 +4,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.thread.LockOwners.Owner;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ public final class JointThreadLock<A> implements BlockingLock<A> {
 
   private A own(A acquisition) {
     Owner<A> owner = new Owner<>(acquisition, true, false, locks);
-    owner.exclusiveCount = 1;
+    owner.enter(false);
     locks.forEach(lock -> lock.register(owner));
     return acquisition;
   }
@@ -72,14 +73,33 @@ public final class JointThreadLock<A> implements BlockingLock<A> {
     if (!missing.isEmpty()) {
       throw new IllegalStateException(
           Printable.of(
-              "this thread holds only some of the %s, and could deadlock while it waits for %s; take all names in the outermost call"
-                  .formatted(source.title(), missing.get(0))));
+              "this thread holds only some of the %s, and could deadlock while it waits for %s; take all names in the outermost call%s"
+                  .formatted(source.title(), missing.get(0), source.whyHeld())));
     }
     List<Owner<A>> owners = locks.stream().map(ThreadLock::requireOwner).toList();
     List<A> held = owners.stream().map(owner -> owner.acquisition).distinct().toList();
     A combined = held.size() == 1 ? held.get(0) : combine.apply(held);
-    oneLockPerOwner().forEach(lock -> lock.requireOwner().exclusiveCount++);
+    enterEachOwner();
     return combined;
+  }
+
+  /** Enters all or none: another thread can undo the last entry of an owner meanwhile. */
+  private void enterEachOwner() {
+    List<ThreadLock<A>> entered = new ArrayList<>();
+    try {
+      for (ThreadLock<A> lock : oneLockPerOwner()) {
+        lock.requireOwner().enter(false);
+        entered.add(lock);
+      }
+    } catch (RuntimeException e) {
+      entered.forEach(lock -> lock.release(lock.current()));
+      throw e;
+    }
+  }
+
+  @Override
+  public List<KeptEntry> keep() {
+    return oneLockPerOwner().stream().flatMap(lock -> lock.keep().stream()).toList();
   }
 
   private List<ThreadLock<A>> oneLockPerOwner() {

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.thread;
 
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.plumbing.FairGate;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import java.util.List;
@@ -22,7 +23,17 @@ public class LockOwners<A> {
 
   final Map<Thread, Owner<A>> byThread = new ConcurrentHashMap<>();
 
-  /** The acquisitions of one thread. Only that thread changes it. */
+  /** What the end of one entry means for the lock in the cluster. */
+  enum Exit {
+    STAY,
+    DOWNGRADE,
+    RELEASE
+  }
+
+  /**
+   * The acquisitions of one thread. Only that thread enters, but another one can undo a {@linkplain
+   * BlockingLock#keep kept} entry.
+   */
   static final class Owner<A> {
     final Thread thread = Thread.currentThread();
     final A acquisition;
@@ -31,9 +42,13 @@ public class LockOwners<A> {
     final List<ThreadLock<A>> locks;
 
     volatile boolean isExclusive;
-    boolean hasPassedGate;
-    int exclusiveCount;
-    int sharedCount;
+    volatile boolean hasPassedGate;
+
+    /** Set when the last entry is undone. The thread must then acquire the lock anew. */
+    volatile boolean isOver;
+
+    private int exclusiveCount;
+    private int sharedCount;
 
     /** The timer that looks whether the thread has died; null until it uses the view. */
     @Nullable Slot lifeCheck;
@@ -45,7 +60,39 @@ public class LockOwners<A> {
       this.isExclusive = isExclusive;
     }
 
-    void count(boolean isShared, int change) {
+    synchronized void enter(boolean isShared) {
+      if (isOver) {
+        throw new HoldLostException(
+            locks.get(0) + " was released, since its transaction has ended on another thread",
+            false);
+      }
+      count(isShared, 1);
+    }
+
+    synchronized boolean hasEntered(boolean isShared) {
+      return (isShared ? sharedCount : exclusiveCount) > 0;
+    }
+
+    synchronized Exit leave(boolean isShared) {
+      count(isShared, -1);
+      if (isOver || exclusiveCount > 0 || (sharedCount > 0 && !isExclusive)) {
+        return Exit.STAY;
+      } else if (sharedCount > 0) {
+        isExclusive = false;
+        return Exit.DOWNGRADE;
+      }
+      isOver = true;
+      return Exit.RELEASE;
+    }
+
+    /** True for only one caller, which must then leave the gate. */
+    synchronized boolean giveUpGate() {
+      boolean hadPassed = hasPassedGate;
+      hasPassedGate = false;
+      return hadPassed;
+    }
+
+    private void count(boolean isShared, int change) {
       if (isShared) {
         sharedCount += change;
       } else {

@@ -20,6 +20,11 @@ public interface LockSource<A> extends BlockingLock<A> {
   /** Names the lock in errors. */
   String title();
 
+  /** Ends the text of an error if the calling thread holds this lock outside of any call. */
+  default String whyHeld() {
+    return "";
+  }
+
   Hold hold(A acquisition);
 
   /** Turns a writer into a reader. Returns false if the hold was lost before. */

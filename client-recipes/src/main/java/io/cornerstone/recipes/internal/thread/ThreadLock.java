@@ -97,7 +97,8 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
   }
 
   private @Nullable Owner<A> caller() {
-    return owners.byThread.get(Thread.currentThread());
+    Owner<A> owner = owners.byThread.get(Thread.currentThread());
+    return owner == null || owner.isOver ? null : owner;
   }
 
   private void passOnUnlessOwned() {
@@ -118,7 +119,7 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
   @Override
   public Registration adopt(A acquisition) {
     Owner<A> owner = new Owner<>(acquisition, !isShared, false, List.of(this));
-    owner.count(isShared, 1);
+    owner.enter(isShared);
     register(owner);
     return () -> remove(owner);
   }
@@ -128,7 +129,7 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
   }
 
   private A count(Owner<A> owner) {
-    owner.count(isShared, 1);
+    owner.enter(isShared);
     return owner.acquisition;
   }
 
@@ -139,7 +140,7 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
 
   Owner<A> requireOwner() {
     Owner<A> owner = caller();
-    if (owner == null || (isShared ? owner.sharedCount : owner.exclusiveCount) == 0) {
+    if (owner == null || !owner.hasEntered(isShared)) {
       throw new IllegalMonitorStateException(
           "the calling thread does not hold " + Printable.of(source.title()));
     }
@@ -148,25 +149,37 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
 
   @Override
   public boolean release(A acquisition) {
+    return leave(requireOwner());
+  }
+
+  @Override
+  public List<KeptEntry> keep() {
     Owner<A> owner = requireOwner();
-    owner.count(isShared, -1);
-    if (owner.exclusiveCount > 0) {
-      return true;
-    } else if (owner.sharedCount > 0) {
-      return !owner.isExclusive || downgrade(owner);
-    }
+    owner.enter(isShared);
+    watchCaller();
+    return List.of(() -> leave(owner));
+  }
+
+  private boolean leave(Owner<A> owner) {
+    return switch (owner.leave(isShared)) {
+      case STAY -> true;
+      case DOWNGRADE -> downgrade(owner);
+      case RELEASE -> releaseInCluster(owner);
+    };
+  }
+
+  private boolean releaseInCluster(Owner<A> owner) {
     if (owner.lifeCheck != null) {
       owner.lifeCheck.close();
     }
     try {
-      return source.release(acquisition);
+      return source.release(owner.acquisition);
     } finally {
       remove(owner);
     }
   }
 
   private boolean downgrade(Owner<A> owner) {
-    owner.isExclusive = false;
     try {
       return source.downgrade(owner.acquisition);
     } finally {
@@ -185,8 +198,7 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
   }
 
   private void leaveGate(Owner<A> owner) {
-    if (owner.hasPassedGate) {
-      owner.hasPassedGate = false;
+    if (owner.giveUpGate()) {
       owners.holdAtGate = null;
       owners.gate.leave();
     }
@@ -322,6 +334,7 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
           "the thread {} has ended without unlocking {}, which is released now",
           owner.thread.getName(),
           source.title());
+      owner.isOver = true;
       source.abandon(owner.acquisition);
       remove(owner);
     } else if (!source.isClosed()) {

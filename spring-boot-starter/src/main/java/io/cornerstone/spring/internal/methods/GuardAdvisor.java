@@ -8,6 +8,7 @@ import io.cornerstone.spring.LeaderOnly;
 import io.cornerstone.spring.UnderLock;
 import io.cornerstone.spring.internal.Connections;
 import io.cornerstone.spring.internal.CornerstoneProperties;
+import io.cornerstone.spring.internal.transactions.OpenTransactions;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -224,7 +225,7 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
     return new LockedCoroutine.Caller(
         HeldCall.innermost(),
         joins,
-        joins && Transactions.isUncommitted(),
+        joins && OpenTransactions.isOpen(),
         found.hasReactiveTransactions());
   }
 }

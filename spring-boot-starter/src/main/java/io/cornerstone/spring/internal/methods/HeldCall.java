@@ -12,6 +12,7 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
 import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.context.WorkContext;
+import io.cornerstone.spring.internal.transactions.OpenTransactions;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -121,15 +122,20 @@ public final class HeldCall {
           if (method.getName().equals("equals")) {
             return proxy == arguments[0];
           }
-          // An acknowledged item never comes again, so its transaction commits even after a stop.
+          // An acknowledged item never comes again, so a later transaction commits even after a
+          // stop. In an open transaction, the acknowledgement is refused and ends nothing.
           if (ENDINGS.contains(method.getName())
               && target.isHeld()
-              && (!isStopped() || method.getName().equals("ack"))) {
+              && (method.getName().equals("ack") ? !isInOpenTransaction() : !isStopped())) {
             isGivenUp = true;
           }
           return AopUtils.invokeJoinpointUsingReflection(target, method, arguments);
         };
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  private static boolean isInOpenTransaction() {
+    return GuardAdvisor.HAS_TRANSACTIONS && OpenTransactions.isOpen();
   }
 
   /** As {@link #run(Hold, Body)}, for a lock or a leadership. */

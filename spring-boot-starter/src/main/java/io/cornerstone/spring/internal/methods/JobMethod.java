@@ -8,6 +8,7 @@ import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.spring.ScheduledJob;
+import io.cornerstone.spring.internal.transactions.OpenTransactions;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
@@ -151,7 +152,7 @@ final class JobMethod implements BackgroundMethod {
 
     @Override
     public void complete(Op... ops) throws InterruptedException {
-      if (GuardAdvisor.HAS_TRANSACTIONS && Transactions.isUncommitted()) {
+      if (GuardAdvisor.HAS_TRANSACTIONS && OpenTransactions.isOpen()) {
         throw new IllegalStateException(
             "complete() would record a success before the transaction has committed; call it after the transaction, or just return");
       }

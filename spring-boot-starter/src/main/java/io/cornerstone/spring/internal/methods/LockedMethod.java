@@ -1,21 +1,18 @@
 package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.spring.LockTimeoutException;
 import io.cornerstone.spring.UnderLock;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.Lock;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -23,8 +20,6 @@ import org.springframework.core.env.Environment;
 
 /** A method with {@link UnderLock}. */
 final class LockedMethod {
-  private static final Log LOG = Log.of(LockedMethod.class);
-
   private final Method method;
   private final LockNames names;
   private final Duration timeout;
@@ -76,8 +71,9 @@ final class LockedMethod {
       return coordinator.client();
     }
 
+    /** The method itself decides whether it joins a transaction, by its propagation. */
     CoordinatedAccess lock() {
-      CoordinatedAccess locks = coordinator.locks(names);
+      CoordinatedAccess locks = LockAccess.get().ignoringTransactions(coordinator.locks(names));
       return holdTimeout.map(locks::withHoldTimeout).orElse(locks);
     }
 
@@ -98,7 +94,7 @@ final class LockedMethod {
                   client(),
                   hold,
                   () -> {
-                    transaction.join(call, () -> retain(coordinator, names));
+                    transaction.join(call, () -> LockAccess.get().keep(lock())::close);
                     return body.run();
                   });
       try {
@@ -135,29 +131,6 @@ final class LockedMethod {
     @Nullable Object outcomeAfterInterrupt(HeldCall call, InterruptedException interrupt)
         throws Throwable {
       return call.outcomeAfterInterrupt(method, interrupt);
-    }
-  }
-
-  /** Enters each lock once more, so that they outlast the method. */
-  private static Runnable retain(Coordinator coordinator, List<String> names) {
-    List<Lock> entered = new ArrayList<>();
-    Runnable release = () -> entered.forEach(LockedMethod::unlock);
-    for (String name : names) {
-      Lock lock = coordinator.lock(name).asLock();
-      if (!lock.tryLock()) {
-        release.run();
-        throw new HoldLostException(lock + " was lost before the method began", false);
-      }
-      entered.add(lock);
-    }
-    return release;
-  }
-
-  private static void unlock(Lock lock) {
-    try {
-      lock.unlock();
-    } catch (HoldLostException e) {
-      LOG.warn("a transaction has ended: {}", e.getMessage());
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.spring.internal.SetupException;
+import io.cornerstone.spring.internal.transactions.CommitGuard;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +23,6 @@ import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.reactive.TransactionContext;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -73,15 +73,8 @@ final class Transactions {
   private static void join(HeldCall call, Supplier<Runnable> retain) {
     if (TransactionSynchronizationManager.isSynchronizationActive()
         && TransactionSynchronizationManager.isActualTransactionActive()) {
-      TransactionSynchronizationManager.registerSynchronization(
-          new Guard(call, false, retain.get()));
+      CommitGuard.register(new Guarded(call, false, retain.get()));
     }
-  }
-
-  /** Whether this thread is in a transaction that can write. */
-  static boolean isUncommitted() {
-    return TransactionSynchronizationManager.isActualTransactionActive()
-        && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
   }
 
   /** Whether the subscriber of a publisher is in a reactive transaction. */
@@ -91,40 +84,22 @@ final class Transactions {
         && context.isActualTransactionActive();
   }
 
-  /** Refuses the commit of one transaction after one call has been stopped or has lost its hold. */
-  private static final class Guard implements TransactionSynchronization {
-    private final HeldCall call;
-    private final boolean isCleanUp;
-    private final Runnable atEnd;
-    private boolean hasTakenInterrupt;
-    private boolean hasAllowedCommit;
-
-    Guard(HeldCall call, boolean isCleanUp, Runnable atEnd) {
-      this.call = call;
-      this.isCleanUp = isCleanUp;
-      this.atEnd = atEnd;
-    }
-
+  /** One call of an annotated method in one transaction. */
+  private record Guarded(HeldCall call, boolean isCleanUp, Runnable atEnd)
+      implements CommitGuard.Subject {
     @Override
-    public void beforeCommit(boolean readOnly) {
-      hasAllowedCommit = false; // The second check can refuse what the first has allowed.
+    public void requireMayCommit() {
       call.requireMayCommit(isCleanUp);
-      hasAllowedCommit = true;
-    }
-
-    /** On a virtual thread, the interrupt of the stop would close the socket of the rollback. */
-    @Override
-    public void beforeCompletion() {
-      hasTakenInterrupt = call.isStopped() && Thread.interrupted();
     }
 
     @Override
-    public void afterCompletion(int status) {
-      if (hasTakenInterrupt) {
-        Thread.currentThread().interrupt();
-      }
-      // A rollback that has failed is unknown to Spring too, but has committed nothing.
-      if (status == STATUS_COMMITTED || (status == STATUS_UNKNOWN && hasAllowedCommit)) {
+    public boolean isStopped() {
+      return call.isStopped();
+    }
+
+    @Override
+    public void onEnd(boolean mayHaveCommitted) {
+      if (mayHaveCommitted) {
         call.markCommitted();
       }
       atEnd.run();
@@ -139,8 +114,7 @@ final class Transactions {
         List<HeldCall> calls = HeldCall.running();
         Collections.reverse(calls); // The outermost call that was stopped knows the reason.
         for (HeldCall call : calls) {
-          TransactionSynchronizationManager.registerSynchronization(
-              new Guard(call, call.isStopped(), () -> {}));
+          CommitGuard.register(new Guarded(call, call.isStopped(), () -> {}));
         }
       }
     }
@@ -150,7 +124,7 @@ final class Transactions {
     public void beforeCommit(TransactionExecution transaction) {
       if (isOutermost(transaction)) {
         for (var each : TransactionSynchronizationManager.getSynchronizations()) {
-          if (each instanceof Guard guard) {
+          if (each instanceof CommitGuard guard) {
             guard.beforeCommit(false);
           }
         }

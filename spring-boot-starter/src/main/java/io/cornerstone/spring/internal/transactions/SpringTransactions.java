@@ -3,8 +3,10 @@ package io.cornerstone.spring.internal.transactions;
 import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.internal.commit.CallerTransactions;
 import io.cornerstone.recipes.internal.commit.DeferredWrite;
+import io.cornerstone.recipes.internal.commit.LockScope;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -15,6 +17,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class SpringTransactions implements CallerTransactions.Framework {
   private final EarlyWriteWarnings warnings = new EarlyWriteWarnings();
   private volatile boolean hasReactiveManager;
+  private volatile boolean keepsLocks;
+
+  void setKeepsLocks(boolean keepsLocks) {
+    this.keepsLocks = keepsLocks;
+  }
 
   void adoptIfManager(Object bean) {
     if (bean instanceof ReactiveTransactionManager) {
@@ -23,13 +30,24 @@ final class SpringTransactions implements CallerTransactions.Framework {
       List<TransactionExecutionListener> listeners =
           new ArrayList<>(manager.getTransactionExecutionListeners());
       listeners.add(new PendingWrites.CommitListener());
+      listeners.add(new OpenTransactions.Listener());
       manager.setTransactionExecutionListeners(listeners);
     }
   }
 
   @Override
+  public boolean isOpen() {
+    return OpenTransactions.isOpen();
+  }
+
+  @Override
+  public Optional<LockScope> lockScope() {
+    return keepsLocks && isOpen() ? Optional.of(TransactionLocks.SCOPE) : Optional.empty();
+  }
+
+  @Override
   public void sendAfterCommit(DeferredWrite write) {
-    if (isOpen()) {
+    if (takesCallbacks()) {
       PendingWrites.ofThisTransaction().add(write);
     } else if (TransactionSynchronizationManager.isActualTransactionActive()) {
       write.sendOrBuffer();
@@ -52,13 +70,13 @@ final class SpringTransactions implements CallerTransactions.Framework {
 
   @Override
   public void onImmediateWrite(CallerTransactions.Recipe recipe, String name) {
-    if (isOpen() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
+    if (takesCallbacks() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
       warnings.note(recipe, name);
     }
   }
 
   /** False in {@code afterCompletion}, where the listeners of the phase AFTER_COMMIT run. */
-  private static boolean isOpen() {
+  private static boolean takesCallbacks() {
     return TransactionSynchronizationManager.isSynchronizationActive()
         && TransactionSynchronizationManager.isActualTransactionActive();
   }

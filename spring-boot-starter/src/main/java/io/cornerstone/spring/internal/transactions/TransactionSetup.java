@@ -4,9 +4,12 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.internal.commit.CallerTransactions;
 import io.cornerstone.recipes.internal.commit.CommitSender;
 import io.cornerstone.recipes.internal.commit.DeferredWrite;
+import io.cornerstone.recipes.internal.commit.LockScope;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.recipes.session.internal.SessionAccess;
-import java.util.function.IntSupplier;
+import io.cornerstone.spring.internal.CornerstoneProperties;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.PriorityOrdered;
@@ -22,13 +25,13 @@ public final class TransactionSetup implements BeanPostProcessor, PriorityOrdere
           ? new SpringTransactions()
           : null;
 
-  private final IntSupplier bufferSize;
+  private final Supplier<CornerstoneProperties> properties;
 
   /**
-   * @param bufferSize is asked late, since a post-processor must not create other beans
+   * @param properties is asked late, since a post-processor must not create other beans
    */
-  public TransactionSetup(IntSupplier bufferSize) {
-    this.bufferSize = bufferSize;
+  public TransactionSetup(Supplier<CornerstoneProperties> properties) {
+    this.properties = properties;
   }
 
   @Override
@@ -38,7 +41,10 @@ public final class TransactionSetup implements BeanPostProcessor, PriorityOrdere
       if (sessions != null) { // A mock has none.
         SessionAccess.get()
             .attachment(sessions, CommitSender.class, () -> new CommitSender(sessions.client()))
-            .setBufferSize(bufferSize.getAsInt());
+            .setBufferSize(properties.get().afterCommitBuffer());
+        if (transactions != null) {
+          transactions.setKeepsLocks(properties.get().holdUntilCommit());
+        }
         SessionAccess.get()
             .attachment(sessions, CallerTransactions.class, CallerTransactions::new)
             .bind(transactions == null ? new NoTransactions() : transactions);
@@ -55,6 +61,16 @@ public final class TransactionSetup implements BeanPostProcessor, PriorityOrdere
   }
 
   private static final class NoTransactions implements CallerTransactions.Framework {
+    @Override
+    public boolean isOpen() {
+      return false;
+    }
+
+    @Override
+    public Optional<LockScope> lockScope() {
+      return Optional.empty();
+    }
+
     @Override
     public void sendAfterCommit(DeferredWrite write) {
       write.sendNow();

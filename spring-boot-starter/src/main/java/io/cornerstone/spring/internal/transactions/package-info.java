@@ -1,4 +1,4 @@
-/** Ties puts, messages and timers to the transactions of their callers. */
+/** Ties locks, puts, messages and timers to the transactions of their callers. */
 @NullMarked
 package io.cornerstone.spring.internal.transactions;
 

@@ -74,6 +74,11 @@ public final class InOrderConsumer<T> {
           "handleInOrder needs to be the only consumer of %s; call it in the task of partitions or lead"
               .formatted(Printable.of(name)));
     }
+    if (context.transactions().isOpen()) {
+      throw new IllegalStateException(
+          "handleInOrder would acknowledge the items of %s, while the transaction of this thread never commits; the transaction belongs inside the handler"
+              .formatted(Printable.of(name)));
+    }
     WorkerTakes takes = new WorkerTakes(attempts, true);
     WorkQueue<T> queue = new WorkQueue<>(context.sessions(), name, codec, options);
     try (HungHandlers hung =

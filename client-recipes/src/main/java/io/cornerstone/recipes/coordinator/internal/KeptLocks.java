@@ -1,0 +1,106 @@
+package io.cornerstone.recipes.coordinator.internal;
+
+import com.google.common.collect.MapMaker;
+import io.cornerstone.client.Registration;
+import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
+import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.commit.LockScope;
+import io.cornerstone.recipes.internal.thread.BlockingLock;
+import io.cornerstone.recipes.internal.thread.BlockingLock.KeptEntry;
+import io.cornerstone.recipes.session.internal.SessionAccess;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * The locks of one coordinator that outlast their work, because a database transaction keeps them.
+ * Its thread stays their owner, and can enter them again. Thread-safe.
+ */
+public final class KeptLocks {
+  private static final Log LOG = Log.of(KeptLocks.class);
+
+  private final Map<Thread, Queue<ClusterLock>> byThread =
+      new MapMaker().concurrencyLevel(1).weakKeys().makeMap();
+
+  private KeptLocks() {}
+
+  public static KeptLocks of(Context context) {
+    return SessionAccess.get().attachment(context.sessions(), KeptLocks.class, KeptLocks::new);
+  }
+
+  /** Keeps a lock that the calling thread holds, until any thread closes the result, once. */
+  public Registration keep(ClusterLock cluster, BlockingLock<?> lock) {
+    List<KeptEntry> entries = lock.keep();
+    Queue<ClusterLock> ofThread =
+        byThread.computeIfAbsent(Thread.currentThread(), absent -> new ConcurrentLinkedQueue<>());
+    ofThread.add(cluster);
+    return () -> {
+      ofThread.remove(cluster);
+      entries.forEach(entry -> leave(cluster, entry));
+    };
+  }
+
+  /** The outcome of the transaction is final, so nothing may be thrown at its caller. */
+  private static void leave(ClusterLock cluster, KeptEntry entry) {
+    try {
+      if (!entry.leave()) {
+        LOG.warn("a transaction has ended: {} was lost before it was released", cluster.title());
+      }
+    } catch (RuntimeException e) {
+      LOG.warn("a transaction has ended, and the release of {} has failed", cluster.title(), e);
+    }
+  }
+
+  /**
+   * Hands a lock whose work has just ended to a transaction. Work that has not begun, or has
+   * released the lock itself, leaves nothing to protect.
+   */
+  public void keepAfter(
+      LockedRun run,
+      Acquisition acquisition,
+      ClusterLock cluster,
+      BlockingLock<?> lock,
+      LockScope transaction) {
+    if (run.hasEndedUnderHold() || run.isLost()) {
+      Use use = new Use(acquisition, cluster.title(), run.isLost());
+      transaction.keep(use, () -> new InTransaction(use, keep(cluster, lock)));
+    }
+  }
+
+  /**
+   * @param wasLost whether the work was stopped for a hold that was uncertain, even if only briefly
+   */
+  private record Use(Acquisition acquisition, String title, boolean wasLost) {}
+
+  private record InTransaction(Use use, Registration entry) implements LockScope.Kept {
+    @Override
+    public void requireHeld() {
+      if (use.wasLost() || !use.acquisition().hold().isHeld()) {
+        throw new HoldLostException(
+            "the transaction is rolled back, because its hold has ended: " + use.title());
+      }
+    }
+
+    @Override
+    public void release() {
+      entry.close();
+    }
+  }
+
+  /** Names the transaction of the calling thread, if it keeps one of the names of a lock. */
+  Optional<String> obstacleTo(ClusterLock wanted) {
+    Queue<ClusterLock> ofThread = byThread.get(Thread.currentThread());
+    return ofThread == null
+        ? Optional.empty()
+        : ofThread.stream()
+            .filter(wanted::overlaps)
+            .findFirst()
+            .map(
+                kept ->
+                    "the transaction of this thread keeps %s until it ends"
+                        .formatted(Printable.of(kept.title())));
+  }
+}
