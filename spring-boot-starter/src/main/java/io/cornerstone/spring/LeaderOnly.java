@@ -28,7 +28,8 @@ import java.util.Optional;
  * count.
  *
  * <p>With {@code cornerstone.background.enabled=false}, the instance never campaigns, and skips all
- * calls.
+ * calls. Without {@code @EnableScheduling}, it campaigns only after a direct call if all methods of
+ * the election have {@code @Scheduled}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

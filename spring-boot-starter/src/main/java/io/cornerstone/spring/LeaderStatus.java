@@ -10,7 +10,8 @@ public interface LeaderStatus {
    * waits for the first result of the election. The answer can be outdated at once, so use it for
    * display, and the annotation for work. Always false with {@code
    * cornerstone.background.enabled=false}, and otherwise always true with {@code
-   * cornerstone.enabled=false}.
+   * cornerstone.enabled=false}. It begins no campaign for an election whose methods all have
+   * {@code @Scheduled}, if the application lacks {@code @EnableScheduling}.
    *
    * @throws IllegalArgumentException if no method names the election
    */

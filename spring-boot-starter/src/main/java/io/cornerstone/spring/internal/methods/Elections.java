@@ -16,11 +16,17 @@ import java.util.function.Supplier;
 /**
  * The elections of the methods with {@code @LeaderOnly}. A campaign begins when the application is
  * ready, or at the first call if that comes earlier. None begins while background work is off.
+ *
+ * <p>If nothing is expected to call the methods of an election, only a call begins its campaign.
+ * This instance would otherwise win, and keep the work from those that do run it.
  */
 final class Elections {
   private final Supplier<Coordinator> coordinator;
   private final BooleanSupplier runsBackgroundWork;
   private final Set<String> names = new ConcurrentSkipListSet<>();
+
+  /** The elections that have a method which is expected to be called here. */
+  private final Set<String> inUse = new ConcurrentSkipListSet<>();
 
   /** An ended campaign stays until the next start, for calls from within its running ones. */
   private final Map<String, Campaign> campaigns = new ConcurrentHashMap<>();
@@ -33,7 +39,10 @@ final class Elections {
     this.runsBackgroundWork = runsBackgroundWork;
   }
 
-  void add(String election) {
+  void add(String election, boolean isCallExpected) {
+    if (isCallExpected) {
+      inUse.add(election);
+    }
     names.add(election);
   }
 
@@ -52,12 +61,13 @@ final class Elections {
               "no method has @LeaderOnly(\"%s\"); the elections are %s"
                   .formatted(election, names)));
     }
-    return gate(election).filter(LeaderGate::isLeader).isPresent();
+    return (inUse.contains(election) || campaigns.containsKey(election))
+        && gate(election).filter(LeaderGate::isLeader).isPresent();
   }
 
-  /** Campaigns in all known elections. */
+  /** Campaigns in all elections that are in use. */
   void campaign() {
-    names.forEach(this::campaign);
+    inUse.forEach(this::campaign);
   }
 
   @CanIgnoreReturnValue

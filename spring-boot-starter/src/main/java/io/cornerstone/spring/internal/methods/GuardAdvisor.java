@@ -173,7 +173,7 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
       election =
           new Attributes(LeaderOnly.class, method, environment)
               .read(leader.value(), Attributes::fixedName);
-      elections.add(election);
+      elections.add(election, !MethodWarnings.isScheduledInVain(method, beans));
     }
     return new Guards(
         election,

@@ -15,14 +15,19 @@ final class MethodWarnings {
   private MethodWarnings() {}
 
   static void log(Method method, ListableBeanFactory beans) {
-    MergedAnnotations annotations =
-        MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
-    String place = method.getDeclaringClass().getName() + "." + method.getName();
-    if ((annotations.isPresent(Scheduled.class) || annotations.isPresent(Schedules.class))
-        && beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, false, false)
-                .length
-            == 0) {
+    if (isScheduledInVain(method, beans)) {
+      String place = method.getDeclaringClass().getName() + "." + method.getName();
       LOG.warn("@Scheduled on {} has no effect: add @EnableScheduling to the application", place);
     }
+  }
+
+  /** Whether a method has {@code @Scheduled} in an application that does not schedule. */
+  static boolean isScheduledInVain(Method method, ListableBeanFactory beans) {
+    MergedAnnotations annotations =
+        MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
+    return (annotations.isPresent(Scheduled.class) || annotations.isPresent(Schedules.class))
+        && beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, false, false)
+                .length
+            == 0;
   }
 }
