@@ -10,19 +10,19 @@ import java.time.Duration;
  * throw an {@link IllegalArgumentException} if a value is outside its limits.
  */
 public final class MaintenanceConfig {
-  /** Neither compaction nor comparisons. */
+  /** Compacts only when the store is full, and makes no comparisons. */
   public static final MaintenanceConfig DEFAULT =
       new MaintenanceConfig(
-          Duration.ZERO,
-          0,
+          new Retention(Duration.ZERO, 0, true),
           Duration.ZERO,
           false,
           1000,
           Duration.ofMillis(10),
           Duration.ofMinutes(10));
 
-  private final Duration historyKept;
-  private final long revisionsKept;
+  private record Retention(Duration history, long revisions, boolean compactsWhenFull) {}
+
+  private final Retention retention;
   private final Duration corruptionCheckInterval;
   private final boolean checksCorruptionAtStart;
   private final int compactionBatchKeys;
@@ -30,15 +30,13 @@ public final class MaintenanceConfig {
   private final Duration watchProgressInterval;
 
   private MaintenanceConfig(
-      Duration historyKept,
-      long revisionsKept,
+      Retention retention,
       Duration corruptionCheckInterval,
       boolean checksCorruptionAtStart,
       int compactionBatchKeys,
       Duration compactionPause,
       Duration watchProgressInterval) {
-    this.historyKept = Check.notNegative("historyKept", historyKept);
-    this.revisionsKept = Check.atLeast("revisionsKept", 0, revisionsKept);
+    this.retention = retention;
     this.corruptionCheckInterval =
         Check.notNegative("corruptionCheckInterval", corruptionCheckInterval);
     this.checksCorruptionAtStart = checksCorruptionAtStart;
@@ -49,18 +47,28 @@ public final class MaintenanceConfig {
   }
 
   /**
-   * Returns the age above which the leader compacts revisions; zero disables this. Default zero.
+   * Returns the age above which the leader compacts revisions; zero if it does not compact by age.
+   * Default zero.
    */
   public Duration historyKept() {
-    return historyKept;
+    return retention.history();
   }
 
   /**
-   * Returns the number of latest revisions that the leader keeps when it compacts; 0 disables this.
-   * Default 0.
+   * Returns the number of latest revisions that the leader keeps when it compacts; 0 if it does not
+   * compact by number. Default 0.
    */
   public long revisionsKept() {
-    return revisionsKept;
+    return retention.revisions();
+  }
+
+  /**
+   * Returns whether a member compacts the older half of the history when its quota or its memory
+   * for keys is used up. Writes get "too many requests" until there is room, and the alarm NOSPACE
+   * is raised only if history is not the cause. True unless the retention was set to zero.
+   */
+  public boolean compactsWhenFull() {
+    return retention.compactsWhenFull();
   }
 
   /**
@@ -97,11 +105,13 @@ public final class MaintenanceConfig {
     return watchProgressInterval;
   }
 
-  /** Compacts revisions above this age. Replaces {@link #withRevisionsKept}. */
+  /**
+   * Compacts revisions above this age. Zero turns off all compaction by the server, also
+   * {@linkplain #compactsWhenFull that of a full store}. Replaces {@link #withRevisionsKept}.
+   */
   public MaintenanceConfig withHistoryKept(Duration history) {
     return new MaintenanceConfig(
-        history,
-        0,
+        new Retention(Check.notNegative("historyKept", history), 0, !history.isZero()),
         corruptionCheckInterval,
         checksCorruptionAtStart,
         compactionBatchKeys,
@@ -109,11 +119,13 @@ public final class MaintenanceConfig {
         watchProgressInterval);
   }
 
-  /** Compacts all but this number of latest revisions. Replaces {@link #withHistoryKept}. */
+  /**
+   * Compacts all but this number of latest revisions. 0 turns off all compaction by the server,
+   * also {@linkplain #compactsWhenFull that of a full store}. Replaces {@link #withHistoryKept}.
+   */
   public MaintenanceConfig withRevisionsKept(long revisions) {
     return new MaintenanceConfig(
-        Duration.ZERO,
-        revisions,
+        new Retention(Duration.ZERO, Check.atLeast("revisionsKept", 0, revisions), revisions > 0),
         corruptionCheckInterval,
         checksCorruptionAtStart,
         compactionBatchKeys,
@@ -124,8 +136,7 @@ public final class MaintenanceConfig {
   /** Sets the interval at which the leader compares the data of all members. */
   public MaintenanceConfig withCorruptionCheckInterval(Duration interval) {
     return new MaintenanceConfig(
-        historyKept,
-        revisionsKept,
+        retention,
         interval,
         checksCorruptionAtStart,
         compactionBatchKeys,
@@ -136,8 +147,7 @@ public final class MaintenanceConfig {
   /** Sets whether a member compares its data with the other members before it serves clients. */
   public MaintenanceConfig withCorruptionCheckAtStart(boolean isChecked) {
     return new MaintenanceConfig(
-        historyKept,
-        revisionsKept,
+        retention,
         corruptionCheckInterval,
         isChecked,
         compactionBatchKeys,
@@ -150,8 +160,7 @@ public final class MaintenanceConfig {
    */
   public MaintenanceConfig withCompactionBatches(int keys, Duration pause) {
     return new MaintenanceConfig(
-        historyKept,
-        revisionsKept,
+        retention,
         corruptionCheckInterval,
         checksCorruptionAtStart,
         keys,
@@ -162,8 +171,7 @@ public final class MaintenanceConfig {
   /** Sets the interval between the progress notifications of an idle watch. */
   public MaintenanceConfig withWatchProgressInterval(Duration interval) {
     return new MaintenanceConfig(
-        historyKept,
-        revisionsKept,
+        retention,
         corruptionCheckInterval,
         checksCorruptionAtStart,
         compactionBatchKeys,

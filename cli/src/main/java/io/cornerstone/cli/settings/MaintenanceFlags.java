@@ -8,6 +8,9 @@ import java.time.Duration;
 
 /** Flags for compaction, consistency checks and watch progress. */
 public final class MaintenanceFlags {
+  /** The retention with which only a full store is compacted. */
+  static final String WHEN_FULL = "when-full";
+
   private static final FlagTable TABLE = new FlagTable();
   private static final FlagGroup IN_MAINTENANCE = new FlagGroup(TABLE, Flag.Group.MAINTENANCE);
 
@@ -22,8 +25,8 @@ public final class MaintenanceFlags {
       IN_MAINTENANCE.works(
           "auto-compaction-retention",
           FlagType.nonEmpty(),
-          "0",
-          "History to keep: hours or a duration (periodic), or revisions (revision); 0 disables.");
+          WHEN_FULL,
+          "History to keep: hours or a duration (periodic), or revisions; 0 never compacts.");
 
   static final Flag<Long> COMPACTION_BATCH_LIMIT =
       IN_MAINTENANCE.works(

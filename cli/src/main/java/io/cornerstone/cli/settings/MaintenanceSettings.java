@@ -50,6 +50,9 @@ final class MaintenanceSettings {
 
   private static MaintenanceConfig compaction(FlagValues values) {
     String retention = values.get(MaintenanceFlags.AUTO_COMPACTION_RETENTION);
+    if (retention.equals(MaintenanceFlags.WHEN_FULL)) {
+      return MaintenanceConfig.DEFAULT;
+    }
     return values.get(MaintenanceFlags.AUTO_COMPACTION_MODE).equals("revision")
         ? MaintenanceConfig.DEFAULT.withRevisionsKept(revisions(retention))
         : MaintenanceConfig.DEFAULT.withHistoryKept(history(retention));

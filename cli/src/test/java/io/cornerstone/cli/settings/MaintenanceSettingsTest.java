@@ -27,6 +27,17 @@ class MaintenanceSettingsTest {
   }
 
   @Test
+  void onlyARetentionOfZeroKeepsTheHistoryOfAFullStore() {
+    for (String mode : new String[] {"periodic", "revision"}) {
+      String flag = "--auto-compaction-mode=" + mode;
+      assertThat(maintenance(flag).compactsWhenFull()).isTrue();
+      assertThat(maintenance(flag, "--auto-compaction-retention=1").compactsWhenFull()).isTrue();
+      assertThat(maintenance(flag, "--auto-compaction-retention=0").compactsWhenFull()).isFalse();
+    }
+    assertThat(maintenance("--auto-compaction-retention=0s").compactsWhenFull()).isFalse();
+  }
+
+  @Test
   void aBareNumberIsHours() {
     assertThat(maintenance("--auto-compaction-retention=3"))
         .usingRecursiveComparison()

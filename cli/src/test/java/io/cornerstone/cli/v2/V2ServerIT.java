@@ -14,6 +14,7 @@ import io.cornerstone.client.auth.Permission;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.server.AccessConfig;
 import io.cornerstone.server.EmbeddedServer;
+import io.cornerstone.server.MaintenanceConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.SnapshotRestore;
 import io.cornerstone.server.StorageConfig;
@@ -101,7 +102,9 @@ class V2ServerIT {
   @Test
   void theQuotaAppliesAndRaisesTheAlarm() {
     ServerConfig config =
-        ServerConfig.DEFAULT.withStorage(StorageConfig.DEFAULT.withQuotaBytes(2 << 20));
+        ServerConfig.DEFAULT
+            .withStorage(StorageConfig.DEFAULT.withQuotaBytes(2 << 20))
+            .withMaintenance(MaintenanceConfig.DEFAULT.withRevisionsKept(0));
     try (EmbeddedServer server = V2Api.start(config);
         Client v3 = V2Http.of(server).v3()) {
       V2Http http = V2Http.of(server);

@@ -24,7 +24,8 @@ class EtcdctlAdminIT extends OnEitherServer {
   @Test
   void aFullStoreIsClearedByCompactingDefragmentingAndDisarming() {
     try (ServerProcess small =
-        ServerProcess.start(target.binary(), "--quota-backend-bytes=300000")) {
+        ServerProcess.start(
+            target.binary(), "--quota-backend-bytes=300000", "--auto-compaction-retention=0")) {
       Etcdctl full = new Etcdctl(Target.etcdOrSkip(), small.clientUrl());
       String large = "x".repeat(20_000);
       Until.holds(

@@ -177,7 +177,10 @@ final class InstancePlan {
             ? List.of(clientUrl(peerUrl))
             : encrypted(given.clientUrls());
     final MaintenanceConfig maintenance = config.maintenance();
-    final boolean compacts = !maintenance.historyKept().isZero() || maintenance.revisionsKept() > 0;
+    final boolean hasRetention =
+        !maintenance.historyKept().isZero()
+            || maintenance.revisionsKept() > 0
+            || !maintenance.compactsWhenFull();
     return config
         .withName(
             config.name().equals(ServerConfig.DEFAULT.name())
@@ -193,7 +196,7 @@ final class InstancePlan {
         // A member without data then fails to start, instead of founding a cluster.
         .withCluster(config.cluster().withJoinsExisting(true).withRevisionFromClock(false))
         .withLimits(limits())
-        .withMaintenance(compacts ? maintenance : maintenance.withHistoryKept(HISTORY_KEPT));
+        .withMaintenance(hasRetention ? maintenance : maintenance.withHistoryKept(HISTORY_KEPT));
   }
 
   /** Calls wait for cold code and for a change of the leader in each deployment. */

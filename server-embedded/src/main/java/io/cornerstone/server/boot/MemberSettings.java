@@ -37,7 +37,8 @@ final class MemberSettings {
         config.limits().requestBytesMax(),
         config.limits().txnOpsMax(),
         config.storage().quotaBytes(),
-        new MemoryBudget(config.limits().memoryBudgetBytes()));
+        new MemoryBudget(config.limits().memoryBudgetBytes()),
+        config.maintenance().compactsWhenFull());
   }
 
   private static MemberTuning tuning(ServerConfig config) {

@@ -3,22 +3,26 @@ package io.cornerstone.server.member;
 import io.cornerstone.protocol.wire.AlarmMember;
 import io.cornerstone.protocol.wire.AlarmRequest;
 import io.cornerstone.protocol.wire.AlarmType;
+import io.cornerstone.protocol.wire.CompactionRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.auth.Identity;
 import io.cornerstone.server.consensus.ReadDispatcher;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.mvcc.MvccStore;
+import io.cornerstone.server.replica.ApplyLoop;
 import io.cornerstone.server.replica.Replica;
+import io.cornerstone.server.replica.RoomMaker;
+import io.cornerstone.server.replica.Shortage;
 import io.cornerstone.server.request.PendingRead;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Measures the index of a member, and raises NOSPACE when it grows beyond the budget. The writes
- * may come through other members, whose budgets can be larger.
+ * Measures the index of a member, and makes room when it grows beyond the budget. If nothing can,
+ * it raises NOSPACE. The writes may come through other members, whose budgets can be larger.
  */
-final class IndexGuard {
+final class IndexGuard implements RoomMaker.Host {
   /** The store indexes each 4 KiB of its files with 24 bytes. */
   private static final int FILE_BYTES_PER_HEAP_BYTE = 170;
 
@@ -29,16 +33,20 @@ final class IndexGuard {
   private final Replica replica;
   private final ReadDispatcher reads;
   private final MemoryBudget memory;
-  private final AtomicBoolean isRaising = new AtomicBoolean();
+  private final MemberLimits limits;
+  private final RoomMaker room;
+  private final AtomicBoolean isChecking = new AtomicBoolean();
   private volatile long blockIndexBytes;
   private long measuredIndex; // Apply thread only, like lastBytes.
   private long lastBytes;
 
-  IndexGuard(MemberApi member, Replica replica, ReadDispatcher reads, MemoryBudget memory) {
+  IndexGuard(MemberApi member, ApplyLoop apply, ReadDispatcher reads, MemberLimits limits) {
     this.member = member;
-    this.replica = replica;
+    this.replica = apply.replica();
     this.reads = reads;
-    this.memory = memory;
+    this.memory = limits.memory();
+    this.limits = limits;
+    this.room = apply.newRoomMaker(this);
     measureFiles();
     this.lastBytes = replica.applier().indexBytes();
   }
@@ -53,9 +61,12 @@ final class IndexGuard {
         memory.totalBytes(),
         memory.indexBytes(),
         bytes());
-    if (bytes() >= memory.indexBytes()) {
+    if (isFull()) {
       log.warn(
-          "the next write will raise NOSPACE, which lasts until `etcdctl alarm disarm`: {}",
+          "the next write will {}: {}",
+          limits.compactsWhenFull() && shortage(0) != Shortage.LIVE_KEYS
+              ? "compact the history, or raise NOSPACE if none is left"
+              : "raise NOSPACE, which lasts until `etcdctl alarm disarm`",
           memory.describeFullIndex(bytes()));
     }
   }
@@ -82,14 +93,39 @@ final class IndexGuard {
       measuredIndex = replica.appliedIndex();
       measureFiles();
     }
-    if (hasGrown && needsAlarm() && isRaising.compareAndSet(false, true)) {
+    if (hasGrown && isFull() && !hasAlarm() && isChecking.compareAndSet(false, true)) {
       // A member that is catching up may not have applied the deletions that have made room.
       var unused =
           reads
               .read(true, PendingRead.Place.APPLY, this::needsAlarm)
               .thenCompose(isNeeded -> isNeeded ? raise() : CompletableFuture.completedFuture(null))
-              .whenComplete((raised, failure) -> isRaising.set(false)); // Growth tries again.
+              .whenComplete((raised, failure) -> isChecking.set(false)); // Growth tries again.
     }
+  }
+
+  /** See {@link MemberApi#makeRoom}. Any thread. */
+  CompletableFuture<Boolean> makeRoom(long cost) {
+    return reads.read(true, PendingRead.Place.APPLY, () -> room.makeRoom(cost));
+  }
+
+  @Override
+  public Shortage shortage(long cost) {
+    if (!isFull()) {
+      // The quota only concerns the writes that come through this member, which have a cost.
+      final long storeBytes = replica.stateMachine().engine().sizeBytes();
+      return cost == 0 || limits.fitsQuota(storeBytes, cost) ? Shortage.NONE : Shortage.FILES;
+    }
+    final long keyBytes = replica.applier().indexBytes();
+    if (keyBytes - replica.store().historyIndexBytes() >= memory.indexBytes()) {
+      return Shortage.LIVE_KEYS;
+    }
+    return keyBytes >= blockIndexBytes ? Shortage.INDEX : Shortage.FILES;
+  }
+
+  @Override
+  public CompletableFuture<?> compact(long revision) {
+    final CompactionRequest request = CompactionRequest.newBuilder().setRevision(revision).build();
+    return member.propose(CommandKind.COMPACT, request, Identity.SERVER);
   }
 
   private void measureFiles() {
@@ -97,9 +133,15 @@ final class IndexGuard {
   }
 
   private boolean needsAlarm() {
-    return bytes() >= memory.indexBytes()
-        && !replica.store().isCompacting()
-        && member.alarms().stream().map(AlarmMember::getAlarm).noneMatch(AlarmType.NOSPACE::equals);
+    return !hasAlarm() && !room.makeRoom(0);
+  }
+
+  private boolean isFull() {
+    return bytes() >= memory.indexBytes();
+  }
+
+  private boolean hasAlarm() {
+    return member.alarms().stream().map(AlarmMember::getAlarm).anyMatch(AlarmType.NOSPACE::equals);
   }
 
   private CompletableFuture<Void> raise() {

@@ -138,10 +138,10 @@ public interface MemberApi {
   long compactRevision();
 
   /**
-   * Begins to free the space of compacted revisions if that is due, once this member has applied
-   * all commands that were committed before the call. Returns whether space is being freed.
+   * Begins to make room for a write of {@code cost} bytes, once this member has applied all
+   * commands that were committed before the call. Returns false if nothing can make room for it.
    */
-  CompletableFuture<Boolean> makeRoom();
+  CompletableFuture<Boolean> makeRoom(long cost);
 
   /** Number of existing keys. */
   long keys();

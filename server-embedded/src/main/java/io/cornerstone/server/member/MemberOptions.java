@@ -77,7 +77,12 @@ public record MemberOptions(
         electionTimeout,
         snapshotCount,
         snapshotCatchUpEntries,
-        new MemberLimits(limits.requestBytesMax(), limits.txnOpsMax(), limits.quotaBytes(), own),
+        new MemberLimits(
+            limits.requestBytesMax(),
+            limits.txnOpsMax(),
+            limits.quotaBytes(),
+            own,
+            limits.compactsWhenFull()),
         peerUrls,
         isReconfigStrict,
         tuning);
@@ -102,7 +107,8 @@ public record MemberOptions(
         tuning.compactionKeysPerStep(),
         tuning.compactionPause(),
         electionTimeout,
-        limits.quotaBytes());
+        limits.quotaBytes(),
+        limits.compactsWhenFull());
   }
 
   WatchHub.Options watchOptions() {

@@ -108,7 +108,7 @@ public final class RunningMember implements MemberApi {
             raft, replica, requests, new VersionGate(parts.versions().known(), gated), clock);
     this.readMemory = new ReadMemory(options.limits(), reads::read);
     this.metered = new MeteredReads(replica, meter, clock);
-    this.index = new IndexGuard(this, replica, reads, options.limits().memory());
+    this.index = new IndexGuard(this, parts.apply(), reads, options.limits());
     this.local = new LocalMember(identity, options.name(), raft, replica, proposer, reads);
     final LeaderCalls leader =
         new LeaderCalls(raft::status, parts.background(), calls, timeout, clock);
@@ -416,8 +416,8 @@ public final class RunningMember implements MemberApi {
   }
 
   @Override
-  public CompletableFuture<Boolean> makeRoom() {
-    return reads.read(true, PendingRead.Place.APPLY, parts.apply()::makeRoom);
+  public CompletableFuture<Boolean> makeRoom(long cost) {
+    return index.makeRoom(cost);
   }
 
   @Override

@@ -50,6 +50,11 @@ final class Compactor {
     return isWalking;
   }
 
+  /** Whether the engine holds deletions that only a further compaction reclaims. */
+  boolean holdsDeletions() {
+    return !deletions.isEmpty();
+  }
+
   /** The total number of reclaimed versions. */
   long reclaimed() {
     return reclaimed;

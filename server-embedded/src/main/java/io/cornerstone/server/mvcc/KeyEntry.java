@@ -89,8 +89,16 @@ final class KeyEntry {
 
   /** The heap of this entry. A deletion does not increase it. */
   long heapBytes() {
-    final long lease = isLeased() ? ATTACHED_BYTES + key.length : 0;
-    return heapBytes(key.length) + lease + (older == null ? 0 : older.heapBytes());
+    return latestHeapBytes() + (older == null ? 0 : older.heapBytes());
+  }
+
+  /** The part of {@link #heapBytes()} that no compaction frees. */
+  long liveHeapBytes() {
+    return isAlive() ? latestHeapBytes() : 0;
+  }
+
+  private long latestHeapBytes() {
+    return heapBytes(key.length) + (isLeased() ? ATTACHED_BYTES + key.length : 0);
   }
 
   /** The heap of an entry with one version and no lease. */

@@ -56,6 +56,8 @@ public final class MvccStore {
   private volatile long compactRevision;
   // Writer thread only.
   private @Nullable StoreWriteTxn openTxn;
+  private long liveIndexBytes;
+  private long lastSuperseding; // The last revision that changed a key of the index; 0 for none.
 
   private MvccStore(Engine engine, IndexBuilder built, long compactRevision) {
     this.engine = engine;
@@ -65,7 +67,7 @@ public final class MvccStore {
         null,
         null,
         entry -> {
-          keys.add(entry.isAlive() ? 1 : 0);
+          changed(null, entry);
           return true;
         });
     this.currentRevision = built.currentRevision();
@@ -122,12 +124,32 @@ public final class MvccStore {
     tree.release();
   }
 
-  void keyAdded() {
-    keys.increment();
+  /** The part of {@link #indexBytes} that compactions can free. Writer thread only. */
+  public long historyIndexBytes() {
+    return tree.heapBytes() - liveIndexBytes;
   }
 
-  void keyDeleted() {
-    keys.decrement();
+  /** The oldest readable revision, also if the store was never compacted. Any thread. */
+  public long oldestRevision() {
+    return Math.max(compactRevision, FIRST_REVISION);
+  }
+
+  /**
+   * The revision up to which a compaction frees all that can be freed now. If it is not above
+   * {@link #oldestRevision}, the store has no history. Writer thread only.
+   */
+  public long historyEnd() {
+    final long behindDeletions = compactor.holdsDeletions() ? compactRevision + 1 : 0;
+    return Math.min(currentRevision, Math.max(lastSuperseding, behindDeletions));
+  }
+
+  /** Counts a new entry of the index. */
+  void changed(@Nullable KeyEntry before, KeyEntry after) {
+    keys.add((after.isAlive() ? 1 : 0) - (before != null && before.isAlive() ? 1 : 0));
+    liveIndexBytes += after.liveHeapBytes() - (before == null ? 0 : before.liveHeapBytes());
+    if (after.versions() > 1) {
+      lastSuperseding = Math.max(lastSuperseding, after.latest().main());
+    }
   }
 
   /**

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A write transaction. It writes to the engine and the index immediately, under a revision that
@@ -121,10 +122,7 @@ final class StoreWriteTxn implements MvccStore.WriteTxn {
     final Revision place = nextRevision();
     final boolean isLeased = leaseId != 0;
     engine.append(place, false, kv);
-    if (alive == null) {
-      store.keyAdded();
-    }
-    tree.replace(
+    replace(
         entry,
         entry == null
             ? KeyEntry.first(bytes, place, created, version, isLeased)
@@ -179,9 +177,13 @@ final class StoreWriteTxn implements MvccStore.WriteTxn {
             .build();
     final Revision place = nextRevision();
     engine.append(place, true, tombstone);
-    store.keyDeleted();
-    tree.replace(entry, entry.withTombstone(place));
+    replace(entry, entry.withTombstone(place));
     events.appended(true, tombstone);
+  }
+
+  private void replace(@Nullable KeyEntry before, KeyEntry after) {
+    store.changed(before, after);
+    tree.replace(before, after);
   }
 
   private Revision nextRevision() {

@@ -35,6 +35,7 @@ public final class ApplyLoop {
   private static final int CHANGES_PER_CHECKPOINT_MAX = 10_000;
 
   private final SerialExecutor executor;
+  private final ReplicaOptions options;
   private final Replica replica;
   private final PendingCommands pending;
   private final WatchHub watches;
@@ -80,6 +81,7 @@ public final class ApplyLoop {
       WatchHub watches,
       Consumer<Applier> members) {
     this.executor = seams.apply();
+    this.options = options;
     this.clock = seams.clock();
     this.storeMeter = seams.meter().store();
     this.replica = new Replica(stateMachine, storeMeter, clock);
@@ -195,6 +197,7 @@ public final class ApplyLoop {
           watches.replaceStore(replica.store());
           members.accept(replica.applier());
           waiters.applied(replica.appliedIndex());
+          defragmentation.storeReplaced();
           compaction.begin();
           discard.accept(old);
           storeMeter.snapshotApplying(false);
@@ -211,14 +214,9 @@ public final class ApplyLoop {
     execute(() -> defragmentation.request(done));
   }
 
-  /**
-   * Starts a defragmentation if one is due. Apply thread only.
-   *
-   * @return whether a compaction or a defragmentation is running
-   */
-  public boolean makeRoom() {
-    defragmentation.beginIfDue(/* isUrgent= */ true);
-    return replica.store().isCompacting() || defragmentation.isRunning();
+  /** Creates the room maker of the member. Called once, before {@link #start}. */
+  public RoomMaker newRoomMaker(RoomMaker.Host host) {
+    return new RoomMaker(executor, replica, compaction, defragmentation, options, host);
   }
 
   private void applyAll(List<Entry> entries, ConfigListener consensus) {
@@ -287,6 +285,6 @@ public final class ApplyLoop {
 
   private void checkpoint() {
     replica.checkpoint();
-    defragmentation.beginIfDue(/* isUrgent= */ false);
+    defragmentation.beginIfDue();
   }
 }

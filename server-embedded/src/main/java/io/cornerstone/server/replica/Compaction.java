@@ -29,7 +29,9 @@ final class Compaction {
   private final Clock clock;
   private List<Waiting> waiting = new ArrayList<>();
   private List<Runnable> listeners = new ArrayList<>();
+  private Runnable afterEachRun = () -> {};
   private boolean isRunning;
+  private boolean isHurried;
   private boolean hasWorked; // Whether this run has removed anything.
   private long startNanos;
 
@@ -59,6 +61,17 @@ final class Compaction {
     begin();
   }
 
+  /** Sets what runs at the end of each run. */
+  void afterEachRun(Runnable listener) {
+    afterEachRun = listener;
+  }
+
+  /** Drops the further pauses of this run, since writes wait for its end. Commands still pass. */
+  void hurry() {
+    begin();
+    isHurried = true;
+  }
+
   /** Starts a run unless one is active. It ends when no compacted revision is left. */
   void begin() {
     if (!isRunning) {
@@ -71,10 +84,15 @@ final class Compaction {
 
   private void step() {
     if (compactSome()) {
-      executor.schedule(options.compactionPause(), this::step);
+      if (isHurried) {
+        executor.execute(this::step);
+      } else {
+        executor.schedule(options.compactionPause(), this::step);
+      }
       return;
     }
     isRunning = false;
+    isHurried = false;
     if (hasWorked) {
       replica.checkpoint(); // The store frees the space at a checkpoint; no other may follow.
       meter.compactionEnded(clock.monotonicNanos() - startNanos, clock.wallMillis());
@@ -85,6 +103,7 @@ final class Compaction {
     final List<Runnable> called = listeners;
     listeners = new ArrayList<>();
     called.forEach(Runnable::run);
+    afterEachRun.run();
   }
 
   /** Returns whether there is more to do. */

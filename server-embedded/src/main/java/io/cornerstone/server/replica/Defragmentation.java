@@ -28,6 +28,7 @@ final class Defragmentation {
   private final long quotaBytes;
   private List<CompletableFuture<Void>> waiting = new ArrayList<>(); // For the next run.
   private List<CompletableFuture<Void>> served = List.of(); // By the current run.
+  private Runnable afterEachRun = () -> {};
   private long startNanos;
   private long lastCompactRevision; // At the start of the last run.
   private long lastLiveBytes; // At its end.
@@ -54,15 +55,14 @@ final class Defragmentation {
     }
   }
 
-  /**
-   * Starts a run if the store nears its quota, and a compaction may have freed much of it.
-   *
-   * @param isUrgent whether a write has found no room, so that any gain is worth a run
-   */
-  void beginIfDue(boolean isUrgent) {
-    if (isRunning()
-        || quotaBytes <= 0
-        || replica.store().compactRevision() <= lastCompactRevision) {
+  /** Sets what runs at the end of each run. */
+  void afterEachRun(Runnable listener) {
+    afterEachRun = listener;
+  }
+
+  /** Starts a run if the store nears its quota, and a compaction may have freed much of it. */
+  void beginIfDue() {
+    if (isRunning() || quotaBytes <= 0 || !mayHoldWaste()) {
       return;
     }
     final Engine engine = replica.stateMachine().engine();
@@ -72,10 +72,28 @@ final class Defragmentation {
     }
     // The estimate misses large dead values among small live ones, so growth counts as waste too.
     final long waste = bytes - Math.min(engine.liveBytes(), lastLiveBytes);
-    if (isUrgent || waste > quotaBytes / 16) {
-      log.info("defragmenting near the quota: bytes={} quota-backend-bytes={}", bytes, quotaBytes);
-      request(new CompletableFuture<>()); // The store logs a failure.
+    if (waste > quotaBytes / 16) {
+      beginNearLimit();
     }
+  }
+
+  /** Starts a run that no client has asked for. */
+  void beginNearLimit() {
+    log.info(
+        "defragmenting near the quota or the memory budget: bytes={} quota-backend-bytes={}",
+        replica.stateMachine().engine().sizeBytes(),
+        quotaBytes);
+    request(new CompletableFuture<>()); // The store logs a failure.
+  }
+
+  /** Whether revisions were compacted since the last run began. */
+  boolean mayHoldWaste() {
+    return replica.store().compactRevision() > lastCompactRevision;
+  }
+
+  /** A snapshot has replaced the store. It can contain compacted revisions. */
+  void storeReplaced() {
+    lastCompactRevision = 0;
   }
 
   boolean isRunning() {
@@ -114,6 +132,7 @@ final class Defragmentation {
     lastLiveBytes = replica.stateMachine().engine().liveBytes();
     meter.defragmentEnded(clock.monotonicNanos() - startNanos);
     next();
+    afterEachRun.run();
   }
 
   /** Continues after a sync if one is due, since the rewrite may wait for it. */

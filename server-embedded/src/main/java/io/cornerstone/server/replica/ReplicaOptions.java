@@ -11,6 +11,7 @@ import java.time.Duration;
  * @param compactionPause between two such steps
  * @param leaseGrace added to every lease when this member becomes the leader
  * @param quotaBytes the limit of the store's size; none unless positive
+ * @param compactsWhenFull whether history is compacted when the store or the index is full
  */
 public record ReplicaOptions(
     String memberName,
@@ -18,4 +19,5 @@ public record ReplicaOptions(
     int compactionKeysPerStep,
     Duration compactionPause,
     Duration leaseGrace,
-    long quotaBytes) {}
+    long quotaBytes,
+    boolean compactsWhenFull) {}

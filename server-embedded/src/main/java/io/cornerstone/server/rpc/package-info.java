@@ -8,7 +8,8 @@
  *   <li>A gRPC thread calls {@code KvService}, which validates the request. The bytes that the
  *       client sent ({@code budget.Received}) become the command.
  *   <li>{@code check.AdmissionCheck} refuses it if the store would exceed its quota ({@code
- *       check.Quota}), and raises a NOSPACE alarm.
+ *       check.Quota}). {@code replica.RoomMaker} then compacts; if no history is left, the check
+ *       raises a NOSPACE alarm.
  *   <li>{@code consensus.Proposer} registers the caller in {@code request.PendingCommands} and puts
  *       the command into the inbox.
  *   <li>On the raft thread, {@code consensus.RaftLoop} passes all waiting commands to {@code

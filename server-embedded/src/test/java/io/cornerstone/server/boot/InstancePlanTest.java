@@ -130,6 +130,17 @@ class InstancePlanTest {
   }
 
   @Test
+  void aRetentionOfZeroDiffersFromNone() {
+    final JoinConfig join = JoinConfig.of("127.0.0.1:7");
+    final ServerConfig unset = listening("http://127.0.0.1:7");
+    final ServerConfig zero = unset.withMaintenance(unset.maintenance().withRevisionsKept(0));
+    final URI url = URI.create("http://127.0.0.1:7");
+
+    assertThat(plan(join, unset).listeningOn(url).maintenance().compactsWhenFull()).isTrue();
+    assertThat(plan(join, zero).listeningOn(url).maintenance()).isSameAs(zero.maintenance());
+  }
+
+  @Test
   void onlyLoopbackNeedsNeitherSecretNorCertificate() {
     final JoinConfig loopback = JoinConfig.of("localhost:1,127.0.0.1:2,[::1]:3");
     assertThat(plan(loopback, ServerConfig.DEFAULT).lookup().scheme()).isEqualTo("http");

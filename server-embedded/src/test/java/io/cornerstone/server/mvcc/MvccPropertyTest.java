@@ -47,6 +47,23 @@ final class MvccPropertyTest {
     checkNoDeadRevisionsAreLeft();
   }
 
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aCompactionToTheEndOfTheHistoryFreesWhatWasCountedAsHistory(long seed) {
+    random = new Random(seed);
+    for (int step = 0; step < STEPS / 10; step++) {
+      act();
+    }
+    final long live = store.indexBytes() - store.historyIndexBytes();
+    while (store.historyEnd() > store.oldestRevision()) {
+      model.compact(store.historyEnd());
+      store.compact(store.historyEnd());
+      finishCompaction();
+    }
+    finishCompaction();
+    assertThat(store.indexBytes()).isEqualTo(live);
+  }
+
   private void act() {
     final int dice = random.nextInt(100);
     if (dice < 80) {

@@ -358,7 +358,7 @@ public final class FakeMember implements MemberApi, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Boolean> makeRoom() {
+  public CompletableFuture<Boolean> makeRoom(long cost) {
     return read(true, () -> applier.store().isCompacting());
   }
 

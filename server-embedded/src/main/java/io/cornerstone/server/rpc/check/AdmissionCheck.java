@@ -17,6 +17,7 @@ import io.cornerstone.server.member.MemberApi;
 import io.cornerstone.server.refusal.RefusedException;
 import io.cornerstone.server.rpc.caller.Callers;
 import io.grpc.Context;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -67,7 +68,7 @@ public final class AdmissionCheck {
     member.access().checkLogin(Callers.current()); // The alarm stops all writers.
     // A member that is behind may not have applied the commands that have made room.
     final Context call = Context.current();
-    return Callers.cancelWithCall(member.makeRoom())
+    return Callers.cancelWithCall(member.makeRoom(cost))
         .exceptionallyCompose(AdmissionCheck::notProposed)
         .thenCompose(
             isMakingRoom ->
@@ -142,7 +143,7 @@ public final class AdmissionCheck {
       throw new RefusedException(EtcdError.NO_SPACE);
     }
     if (isMakingRoom) {
-      throw new RefusedException(EtcdError.REQUEST_TOO_MANY_REQUESTS); // Clients repeat it.
+      throw new RefusedException(whileMakingRoom());
     }
     log.warn(
         "raising NOSPACE: {}",
@@ -162,6 +163,17 @@ public final class AdmissionCheck {
               // Refuse the request even if raising the alarm failed; the next request tries again.
               throw new RefusedException(EtcdError.NO_SPACE);
             });
+  }
+
+  /** Clients repeat the request after "too many requests", which is in vain during an alarm. */
+  private EtcdError whileMakingRoom() {
+    final List<AlarmType> active = member.alarms().stream().map(AlarmMember::getAlarm).toList();
+    if (active.contains(AlarmType.CORRUPT)) {
+      return EtcdError.CORRUPT;
+    }
+    return active.contains(AlarmType.NOSPACE)
+        ? EtcdError.NO_SPACE
+        : EtcdError.REQUEST_TOO_MANY_REQUESTS;
   }
 
   /** Returns the response of an outcome, or throws if the request was refused. */

@@ -19,8 +19,7 @@ public final class Quota {
 
   /** Returns whether the store has room for {@code cost} more bytes. */
   static boolean allows(MemberApi member, long cost) {
-    long quota = member.limits().quotaBytes();
-    return quota <= 0 || member.storeBytes() + cost < quota;
+    return member.limits().fitsQuota(member.storeBytes(), cost);
   }
 
   /** Names the limit and the remedies, for a message. */
