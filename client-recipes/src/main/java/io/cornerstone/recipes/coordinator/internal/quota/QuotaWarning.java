@@ -27,6 +27,12 @@ public final class QuotaWarning {
       "Start the members with --auto-compaction-retention=1h, or let the application compact with"
           + " CoordinatorOptions.withHistoryRetention, in Spring cornerstone.history-retention=1h.";
 
+  /** A status does not tell which server answers, so the text covers all. */
+  private static final String WHEN_FULL =
+      "A full cluster refuses writes, and so locks, until space is freed. A Cornerstone"
+          + " server newer than 0.13.0 then compacts old history by itself, unless its retention is"
+          + " 0; etcd waits for an operator. ";
+
   private static final int PERCENT = 75;
 
   /** The size can pass the quota by the last writes. Beyond this, the quota is not the default. */
@@ -101,8 +107,8 @@ public final class QuotaWarning {
     boolean isQuotaUnknown = storage.quotaBytes() == 0 && percent > DEFAULT_PERCENT_MAX;
     if (isNeverCompacted && !isLarge(storage) && revision >= UNCOMPACTED_REVISIONS) {
       return Optional.of(
-          "The history of the cluster has never been compacted, and has more than %d revisions. It keeps each old value and deleted key, so it grows until it refuses writes. %s"
-              .formatted(roundedDown(revision - 1), TURN_ON));
+          "The history of the cluster has never been compacted, and has more than %d revisions. It keeps each old value and deleted key, so it grows until it is full. %s%s"
+              .formatted(roundedDown(revision - 1), WHEN_FULL, TURN_ON));
     }
     if (isNeverCompacted ? percent < UNCOMPACTED_PERCENT : percent < PERCENT || isQuotaUnknown) {
       return Optional.empty();
@@ -115,7 +121,8 @@ public final class QuotaWarning {
                     + "% of "
                     + (storage.quotaBytes() > 0 ? "its quota" : "the default quota of 2 GiB"))
             + (storage.quotaBytes() > 0 ? "" : "; this version does not report its own quota")
-            + ". At the quota the cluster refuses writes, and so locks. ";
+            + ". "
+            + WHEN_FULL;
     String compact =
         "run \"ctl compaction " + roundedDown(revision) + "\" and \"ctl defrag --cluster\"";
     String remedy;

@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.maintenance.StatusResult;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class QuotaWarningTest {
@@ -23,6 +24,12 @@ class QuotaWarningTest {
         .contains(
             "50%", "never been compacted", "--auto-compaction-retention", "compaction 770000");
     assertThat(warning(74, 74, 100, false)).isEmpty();
+  }
+
+  @Test
+  void eachWarningSaysWhatBothServersDoAtTheQuota() {
+    assertThat(List.of(warning(1, 1, 100, true), warning(80, 80, 100, false)))
+        .allSatisfy(text -> assertThat(text).contains("by itself", "etcd waits"));
   }
 
   @Test
