@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.protocol.wire.AlarmMember;
 import io.cornerstone.protocol.wire.AlarmRequest;
 import io.cornerstone.protocol.wire.AlarmType;
+import io.cornerstone.protocol.wire.DefragmentRequest;
 import io.cornerstone.protocol.wire.RangeRequest;
 import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.StatusRuntimeException;
@@ -23,6 +24,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FullStoreIT {
   private static final int QUOTA = 2 << 20;
   private static final String TWENTIETH = "v".repeat(QUOTA / 20);
+
+  /** Twentieths. The size of the store lacks the writes that are still buffered. */
+  private static final int SURELY_FULL = 35;
+
   private static final String LONG_KEY = "k".repeat(100_000);
   private static final int KEYS_FITTING =
       (int) (new MemoryBudget(MemoryBudget.BYTES_MIN).indexBytes() / LONG_KEY.length());
@@ -43,11 +48,14 @@ class FullStoreIT {
     try (Cluster cluster = start(1, config -> smallQuota(config).withMaintenance(retention))) {
       ClientStub client = cluster.client(0);
       long first = put(client, "k", TWENTIETH);
-      for (int i = 0; i < 24; i++) { // The twentieth finds no room.
+      int puts = 1;
+      while (isReadable(client, first) && puts < SURELY_FULL) {
         put(client, "k", TWENTIETH);
+        puts++;
       }
-      assertThat(isReadable(client, first + 7)).isFalse();
-      assertThat(isReadable(client, first + 10)).isTrue();
+      assertThat(puts).isBetween(20, SURELY_FULL - 1);
+      assertThat(isReadable(client, first + puts / 2 - 3)).isFalse();
+      assertThat(isReadable(client, first + puts / 2)).isTrue();
       assertThat(alarms(client)).isEmpty();
     }
   }
@@ -58,7 +66,7 @@ class FullStoreIT {
     try (Cluster cluster = start(1, config -> smallQuota(config).withMaintenance(never))) {
       ClientStub client = cluster.client(0);
       long first = put(client, "k", TWENTIETH);
-      assertThatThrownBy(() -> overwrite(client, 20)).hasMessageContaining(NO_SPACE);
+      assertThatThrownBy(() -> overwrite(client, SURELY_FULL)).hasMessageContaining(NO_SPACE);
       assertThat(isReadable(client, first)).isTrue();
     }
   }
@@ -69,13 +77,13 @@ class FullStoreIT {
       ClientStub client = cluster.client(0);
       assertThatThrownBy(
               () -> {
-                for (int i = 0; i < 20; i++) {
+                for (int i = 0; i < SURELY_FULL; i++) {
                   put(client, "live" + i, TWENTIETH);
                   put(client, "live" + i, TWENTIETH);
                 }
               })
           .hasMessageContaining(NO_SPACE);
-      assertThat(client.countHere("live")).isEqualTo(19);
+      assertThat(client.countHere("live")).isGreaterThanOrEqualTo(19);
       assertThat(alarms(client)).hasSize(1);
     }
   }
@@ -85,6 +93,7 @@ class FullStoreIT {
     try (Cluster cluster = start(1, FullStoreIT::smallQuota)) {
       ClientStub client = cluster.client(0);
       overwrite(client, 10);
+      client.maintenance().defragment(DefragmentRequest.getDefaultInstance()); // Flushes.
       put(client, "large", TWENTIETH.repeat(14));
       assertThat(alarms(client)).isEmpty();
     }
@@ -97,6 +106,7 @@ class FullStoreIT {
       ClientStub client = cluster.client(0);
       long first = put(client, "k", TWENTIETH);
       overwrite(client, 18);
+      client.maintenance().defragment(DefragmentRequest.getDefaultInstance()); // Flushes.
       AlarmRequest.Builder alarm =
           AlarmRequest.newBuilder().setMemberID(7).setAlarm(AlarmType.NOSPACE);
       client.maintenance().alarm(alarm.setAction(AlarmRequest.AlarmAction.ACTIVATE).build());
@@ -106,7 +116,7 @@ class FullStoreIT {
       assertThat(isReadable(client, first)).isTrue();
 
       client.maintenance().alarm(alarm.setAction(AlarmRequest.AlarmAction.DEACTIVATE).build());
-      overwrite(client, 1);
+      overwrite(client, SURELY_FULL - 19);
       assertThat(isReadable(client, first)).isFalse();
     }
   }
