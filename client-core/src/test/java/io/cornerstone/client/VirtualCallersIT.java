@@ -12,8 +12,8 @@ import io.cornerstone.internal.environment.QueuelessLock;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.junit.jupiter.api.Test;
@@ -25,47 +25,38 @@ class VirtualCallersIT {
   private volatile boolean isBusy = true;
 
   @Test
-  void aWaiterWithoutACarrierDoesNotHoldUpALock() throws InterruptedException {
+  void aWaiterForALockKeepsItsCarrier() {
+    int carriers =
+        ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class).getParallelism();
     Lock lock = new QueuelessLock();
-    CountDownLatch begun = new CountDownLatch(2);
+    AtomicInteger begun = new AtomicInteger();
     Runnable pass =
         () -> {
-          begun.countDown();
+          begun.incrementAndGet();
           lock.lock();
           lock.unlock();
         };
-    CompletableFuture<Void> ours;
+    Runnable compute =
+        () -> {
+          begun.incrementAndGet();
+          while (isBusy) {
+            Thread.onSpinWait();
+          }
+        };
     try {
       lock.lock();
-      try {
-        Thread.startVirtualThread(pass);
-        Eventually.holds(() -> begun.getCount() == 1);
-        occupyCarriers();
-        ours = CompletableFuture.runAsync(pass, task -> new Thread(task).start());
-        begun.await();
-      } finally {
-        lock.unlock();
+      var waiter = CompletableFuture.runAsync(pass, Thread::startVirtualThread);
+      Eventually.holds(() -> begun.get() == 1);
+      for (int i = 0; i < carriers; i++) { // The last one would take the waiter's carrier.
+        Thread.startVirtualThread(compute);
       }
-      await(ours);
+      Eventually.holds(() -> begun.get() >= carriers);
+      lock.unlock();
+
+      await(waiter);
     } finally {
       isBusy = false;
     }
-  }
-
-  private void occupyCarriers() throws InterruptedException {
-    int carriers =
-        ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class).getParallelism();
-    CountDownLatch running = new CountDownLatch(carriers);
-    for (int i = 0; i < carriers; i++) {
-      Thread.startVirtualThread(
-          () -> {
-            running.countDown();
-            while (isBusy) {
-              Thread.onSpinWait();
-            }
-          });
-    }
-    running.await();
   }
 
   @Test

@@ -45,6 +45,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.view.Namespace;
 import io.cornerstone.client.watch.Watch;
+import io.cornerstone.internal.environment.CallBacklog;
 import io.cornerstone.internal.environment.LastingData;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.TimerThread;
@@ -63,7 +64,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** The client over gRPC: creates the components and closes them. */
-public final class GrpcClient implements Client, LastingData.Source {
+public final class GrpcClient implements Client, LastingData.Source, CallBacklog {
   /** The clients of this JVM that are in use and not closed, without simulated ones. */
   private static final Set<GrpcClient> RUNNING =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -211,6 +212,11 @@ public final class GrpcClient implements Client, LastingData.Source {
   @Override
   public LastingData lastingData() {
     return lastingData;
+  }
+
+  @Override
+  public long nanosSinceProgress() {
+    return transport.backlog().nanosSinceProgress();
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.cornerstone.internal.environment;
 
-import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -16,16 +15,14 @@ public final class QueuelessLock extends ReentrantLock {
   /** Enough for a section whose thread is running. */
   private static final int SPINS_MAX = 100;
 
-  private static final long PAUSE_NANOS = 20_000;
-
   @Override
   public void lock() {
     for (long tries = 1; !tryLock(); tries++) {
-      if (tries < SPINS_MAX) {
+      // A virtual thread keeps its carrier, since it may hold another lock or owe a wake-up.
+      if (tries < SPINS_MAX || Thread.currentThread().isVirtual()) {
         Thread.onSpinWait();
       } else {
-        // Not yield(), with which a virtual thread can keep its carrier from other threads.
-        LockSupport.parkNanos(this, PAUSE_NANOS);
+        Thread.yield();
       }
     }
   }

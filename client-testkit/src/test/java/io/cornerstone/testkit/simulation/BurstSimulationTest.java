@@ -133,8 +133,28 @@ class BurstSimulationTest {
 
           assertThat(answerSlowly(world, cluster, burst, SLOW)).isLessThanOrEqualTo(4);
 
-          assertThat(burst.notSent()).isPositive().isEqualTo(4_000 - burst.succeeded());
-          assertThat(count(world, client)).isPositive().isEqualTo(burst.succeeded());
+          assertThat(burst.unknown()).isLessThanOrEqualTo(4 * WINDOW);
+          assertThat(burst.notSent())
+              .isPositive()
+              .isEqualTo(4_000 - burst.succeeded() - burst.unknown());
+          assertThat(count(world, client))
+              .isPositive()
+              .isLessThanOrEqualTo(4_000 - burst.notSent());
+        });
+  }
+
+  @Test
+  void aBurstUsesWhatAnOutageHasLeftOfItsTimeout() {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          Kv kv = connect(world, cluster).kv().withTimeout(Duration.ofSeconds(2));
+          cluster.awaitLeader().pause(Duration.ofMillis(1_100));
+          Burst burst = new Burst(600, i -> i % 2 == 0 ? kv.put("k", "") : kv.get("k"));
+          world.await("the end of the burst", burst::isOver);
+
+          assertThat(burst.succeeded()).isEqualTo(600);
         });
   }
 

@@ -8,14 +8,21 @@ import io.cornerstone.protocol.wire.RangeRequest;
  *
  * @param isSerializable whether it is a get that needs no quorum, and so goes on in an outage
  * @param hasHardTimeout whether the caller has set a timeout, which a long line would use up
+ * @param isPart whether it is a batch of {@code putAll} or a page of a large read
  */
-record CallKind(String method, boolean isWrite, boolean isSerializable, boolean hasHardTimeout) {
-  static CallKind of(CallSpec<?, ?, ?> spec, Object request, CallTimeout timeout) {
+record CallKind(
+    String method,
+    boolean isWrite,
+    boolean isSerializable,
+    boolean hasHardTimeout,
+    boolean isPart) {
+  static CallKind of(CallSpec<?, ?, ?> spec, Object request, CallTimeout timeout, boolean isPart) {
     return new CallKind(
         spec.method().getFullMethodName(),
         spec.isWrite(),
         request instanceof RangeRequest range && range.getSerializable(),
-        timeout.isHard());
+        timeout.isHard(),
+        isPart);
   }
 
   // The generated methods take milliseconds to link, which the first call of a client would pay.
@@ -25,7 +32,8 @@ record CallKind(String method, boolean isWrite, boolean isSerializable, boolean 
         && method.equals(kind.method)
         && isWrite == kind.isWrite
         && isSerializable == kind.isSerializable
-        && hasHardTimeout == kind.hasHardTimeout;
+        && hasHardTimeout == kind.hasHardTimeout
+        && isPart == kind.isPart;
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.protocol.StatusCode;
 import java.util.NavigableSet;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -34,7 +35,7 @@ final class CallLine {
           "a million calls of this kind, or 1 GiB, already wait in the client");
   private static final Failure CLOSED = notSent(StatusCode.CANCELLED, "the client is closed");
   private static final Failure TOO_LATE =
-      notSent(StatusCode.DEADLINE_EXCEEDED, "the timeout has passed behind earlier calls");
+      notSent(StatusCode.DEADLINE_EXCEEDED, "earlier calls have left it too little time");
   private static final Failure UNANSWERED =
       notSent(StatusCode.DEADLINE_EXCEEDED, "earlier calls got no answer in time");
 
@@ -83,7 +84,8 @@ final class CallLine {
   private final AtomicLong waitingBytes = new AtomicLong();
   private final AtomicBoolean isTurnDue = new AtomicBoolean();
   private volatile long answeredAt;
-  private volatile long answerNanos; // How long the latest answer has taken.
+  private volatile boolean isBlocked; // Whether the first call has found no place.
+  private volatile OptionalLong progressAt = OptionalLong.empty();
 
   // The fields below are accessed on the client loop only.
   /** By deadline, which for equal timeouts is the order of the calls. */
@@ -163,7 +165,9 @@ final class CallLine {
       if (end == End.ANSWERED && doCallsWait) {
         long now = now();
         answeredAt = now;
-        answerNanos = now - place.takenAt;
+        if (isBlocked && kind.isWrite()) {
+          progressAt = OptionalLong.of(now);
+        }
         place.window.answered(places(), now - place.takenAt, timeoutNanos);
       } else if (end == End.UNANSWERED) {
         place.window.unanswered(places());
@@ -221,10 +225,21 @@ final class CallLine {
     return new Place(first, window, now());
   }
 
+  /** See {@code CallBacklog}. */
+  long nanosSinceProgress() {
+    OptionalLong at = progressAt;
+    return at.isPresent() ? now() - at.getAsLong() : Long.MAX_VALUE;
+  }
+
   /** Lets the loop look at the waiting calls. */
   void wake() {
     if (!isTurnDue.get() && isTurnDue.compareAndSet(false, true)) {
-      transport.seams().loop().execute(this::turn);
+      try {
+        transport.seams().loop().execute(this::turn);
+      } catch (OutOfMemoryError e) {
+        isTurnDue.set(false); // Otherwise the line would never move again.
+        throw e;
+      }
     }
   }
 
@@ -234,6 +249,9 @@ final class CallLine {
     timer.cancel();
     for (int i = 0; i < TURN_MAX; i++) {
       takeChanges();
+      if (waiting.isEmpty()) {
+        isBlocked = false;
+      }
       if (waiting.isEmpty() ? changed.isEmpty() : !advance(waiting.first())) {
         if (!changed.isEmpty()) {
           wake();
@@ -268,11 +286,12 @@ final class CallLine {
     if (deadline - now <= 0) {
       return refuse(first, late);
     }
-    boolean hasTime = deadline - now >= WaitRule.neededNanos(first.timeoutNanos, answerNanos);
+    boolean hasTime = deadline - now >= WaitRule.neededNanos(first.timeoutNanos, kind.isWrite());
     long silentSince = answeredAt - movedAt > 0 ? answeredAt : movedAt;
     long testAt = silentSince + WaitRule.silenceNanos(first.timeoutNanos);
     Place place = takePlace(first, hasTime && testAt - now <= 0);
     if (place == null) {
+      isBlocked = true;
       long wait = hasTime ? Math.min(testAt - now, deadline - now) : deadline - now;
       timer = transport.seams().loop().schedule(wait, this::wake);
       return false;

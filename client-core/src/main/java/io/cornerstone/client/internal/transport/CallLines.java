@@ -1,5 +1,6 @@
 package io.cornerstone.client.internal.transport;
 
+import io.cornerstone.internal.environment.CallBacklog;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -7,7 +8,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The lines of a client, one for each kind of call. Thread-safe. */
-final class CallLines {
+final class CallLines implements CallBacklog {
   private final Transport transport;
   private final Map<CallKind, CallLine> byKind = new ConcurrentHashMap<>();
   private final Queue<CallLine> inOrder = new ConcurrentLinkedQueue<>(); // For the simulation.
@@ -32,6 +33,11 @@ final class CallLines {
     }
     inOrder.remove(line);
     return other;
+  }
+
+  @Override
+  public long nanosSinceProgress() {
+    return inOrder.stream().mapToLong(CallLine::nanosSinceProgress).min().orElse(Long.MAX_VALUE);
   }
 
   /** Fails the waiting calls. Called after the transport is marked as closed. */

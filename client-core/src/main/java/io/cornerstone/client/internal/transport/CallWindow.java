@@ -51,7 +51,7 @@ final class CallWindow {
   void answered(int places, long nanos, long timeoutNanos) {
     long fastest = Math.min(fastestNanos, nanos);
     fastestNanos = fastest;
-    boolean isQuick = nanos - fastest < DELAY_NANOS_MAX && nanos < timeoutNanos / 2;
+    boolean isQuick = nanos - fastest < DELAY_NANOS_MAX && nanos < timeoutNanos / 4 * 3;
     resize(isQuick ? places : -places);
   }
 

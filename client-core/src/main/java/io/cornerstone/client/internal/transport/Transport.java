@@ -15,6 +15,7 @@ import io.cornerstone.client.internal.local.LocalChannel;
 import io.cornerstone.client.internal.local.LocalMember;
 import io.cornerstone.client.internal.observe.Observers;
 import io.cornerstone.internal.environment.BackoffPolicy;
+import io.cornerstone.internal.environment.CallBacklog;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.TimeLimits;
 import io.grpc.MethodDescriptor;
@@ -360,6 +361,10 @@ public final class Transport {
 
   public HistoryTracker history() {
     return history;
+  }
+
+  public CallBacklog backlog() {
+    return lines;
   }
 
   Tokens tokens() {

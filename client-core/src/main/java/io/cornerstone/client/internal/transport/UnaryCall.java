@@ -101,7 +101,7 @@ final class UnaryCall<Q, P, R> implements CallLine.Call {
     }
     begin(timeout.duration());
     int bytes = request instanceof MessageLite message ? message.getSerializedSize() : 0;
-    CallLine line = transport.lines().of(CallKind.of(spec, request, timeout));
+    CallLine line = transport.lines().of(CallKind.of(spec, request, timeout, isOnLoop));
     ticket = line.new Ticket(this, bytes, timeoutNanos, deadline);
     ticket.enter();
     return future;

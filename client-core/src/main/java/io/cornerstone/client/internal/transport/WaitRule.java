@@ -20,12 +20,9 @@ final class WaitRule {
   /**
    * The time that a call must have left to be sent. With less, a write that certainly had no effect
    * would probably become one of unknown outcome.
-   *
-   * @param answerNanos how long the latest answer has taken
    */
-  static long neededNanos(long timeoutNanos, long answerNanos) {
-    long atLeast = Math.min(timeoutNanos / 4, SECOND);
-    return Math.clamp(2 * answerNanos, atLeast, timeoutNanos / 2);
+  static long neededNanos(long timeoutNanos, boolean isWrite) {
+    return isWrite ? Math.min(timeoutNanos / 4, SECOND) : 0;
   }
 
   /**

@@ -26,7 +26,7 @@ class CallWindowTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 100, 1500})
+  @ValueSource(longs = {1, 100, 1500, 3000})
   void doublesInEachRoundTripOfAnyLink(long millis) {
     for (int size : new int[] {128, 256, 512, 1024, 2048, 2048}) {
       assertThat(roundTrip(millis, true)).isEqualTo(size);
@@ -44,9 +44,9 @@ class CallWindowTest {
 
   @Test
   void doesNotGrowNearTheTimeout() {
-    roundTrip(3000, true);
+    roundTrip(4000, true);
 
-    assertThat(roundTrip(3000, true)).isEqualTo(128);
+    assertThat(roundTrip(4000, true)).isEqualTo(128);
   }
 
   @Test
