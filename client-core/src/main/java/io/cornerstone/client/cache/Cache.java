@@ -402,6 +402,7 @@ public final class Cache<V> implements AutoCloseable {
       flush();
       completions.forEach(Runnable::run);
       ready.succeed(Cache.this);
+      proof.pursue();
     }
 
     @Override

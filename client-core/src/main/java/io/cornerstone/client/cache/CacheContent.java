@@ -6,12 +6,11 @@ import io.cornerstone.client.internal.history.KeyVersion;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEvent;
+import io.cornerstone.internal.keys.CopyCheck;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -63,9 +62,9 @@ final class CacheContent<V> {
   record Undecodable(Bytes key, long modRevision, RuntimeException cause) {}
 
   /** The version of a key, and its number since the key was created. */
-  private record Version(KeyVersion id, long createRevision, long number) {
+  private record Version(KeyVersion id, long createRevision, long number, int valueBytes) {
     static Version of(KeyValue kv) {
-      return new Version(KeyVersion.of(kv), kv.createRevision(), kv.version());
+      return new Version(KeyVersion.of(kv), kv.createRevision(), kv.version(), kv.value().size());
     }
 
     long modRevision() {
@@ -192,9 +191,10 @@ final class CacheContent<V> {
   }
 
   /** The versions of all keys at {@link #revision}. */
-  Map<Bytes, KeyVersion> copyVersions() {
-    Map<Bytes, KeyVersion> copy = new HashMap<>();
-    versions.forEach((key, version) -> copy.put(key, version.id()));
+  List<CopyCheck.Key<KeyVersion>> copyVersions() {
+    List<CopyCheck.Key<KeyVersion>> copy = new ArrayList<>(versions.size());
+    versions.forEach(
+        (key, version) -> copy.add(new CopyCheck.Key<>(key, version.id(), version.valueBytes())));
     return copy;
   }
 

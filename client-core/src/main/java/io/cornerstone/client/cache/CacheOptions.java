@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Options of a cache. Immutable; start from {@link #DEFAULT}. */
 public final class CacheOptions {
-  /** Pages of 1,000 keys; reads wait at most 5 s. */
+  /** Pages of at most 1,000 keys; reads wait at most 5 s. */
   public static final CacheOptions DEFAULT = new CacheOptions(1_000, Duration.ofSeconds(5));
 
   private final int pageSize;
@@ -21,7 +21,8 @@ public final class CacheOptions {
   }
 
   /**
-   * Sets how many keys each request reads while the cache is filled.
+   * Sets the most keys that a request reads while the cache is filled or compared. A page has fewer
+   * at the start, if the values are large, and if the answers are slow.
    *
    * @throws IllegalArgumentException if the number is not positive
    */
@@ -46,7 +47,7 @@ public final class CacheOptions {
     return new CacheOptions(pageSize, readTimeout);
   }
 
-  /** How many keys a request reads. */
+  /** How many keys a request reads at most. */
   public int pageSize() {
     return pageSize;
   }

@@ -1,32 +1,25 @@
 package io.cornerstone.client.cache;
 
-import io.cornerstone.client.Bytes;
 import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.history.HistoryBound;
-import io.cornerstone.client.kv.GetOptions;
-import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
-import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.keys.CopyCheck;
-import io.cornerstone.internal.keys.KeyOrder;
+import io.cornerstone.internal.keys.CopyLoad;
 import io.cornerstone.internal.text.Log;
-import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,15 +31,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Feed {
   private static final Log LOG = Log.of(Feed.class);
-  private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
   private static final Duration NO_ROOM_PAUSE = Duration.ofSeconds(3);
 
   private final Keyspace keyspace;
   private final KeyRange range;
   private final CacheOptions options;
   private final Sink sink;
-  private final Executor retries;
+  private final CopyLoad load;
   private volatile boolean closed;
+  private volatile boolean listSpansFailure;
   private volatile @Nullable Watcher watcher;
   private volatile Events events;
 
@@ -79,13 +72,18 @@ final class Feed {
     this.range = range;
     this.options = options;
     this.sink = sink;
-    this.retries = Environment.of(keyspace).delayed(RETRY_PAUSE);
+    this.load = new CopyLoad(keyspace, range, options.pageSize(), Long.MAX_VALUE, new Lists());
     this.events = new Events();
   }
 
   /** Lists the range at the newest revision. */
   void list() {
-    new Pages().read(range, 0);
+    accepted(load::start);
+  }
+
+  /** Whether the cluster may have lost its data between two pages of the last list. */
+  boolean listSpansFailure() {
+    return listSpansFailure;
   }
 
   /** Whether the watcher follows a history that has ended, and is about to report that. */
@@ -95,6 +93,7 @@ final class Feed {
 
   void close() {
     closed = true;
+    load.close();
     events.check.close();
     Watcher running = watcher;
     if (running != null) {
@@ -108,28 +107,6 @@ final class Feed {
    */
   void verify(Supplier<CopyCheck.Snapshot<?>> content) {
     events.check.request(content);
-  }
-
-  private void listed(List<KeyValue> kvs, long revision) {
-    Events next = new Events();
-    events = next;
-    if (accepted(() -> sink.listed(kvs, revision))) {
-      accepted(() -> watch(revision + 1, next));
-    }
-  }
-
-  private void listFailed(Throwable cause) {
-    if (cause instanceof EtcdException e && e.code() == StatusCode.CANCELLED) {
-      sink.closed(); // The client was closed.
-    } else if (cause instanceof CompactedException
-        || (cause instanceof EtcdException e && e.error().orElse(null) == EtcdError.FUTURE_REV)) {
-      retries.execute(this::list); // Compacted or restored between two pages.
-    } else if (cause instanceof EtcdException e && e.isTransient()) {
-      sink.stale(cause);
-      retries.execute(this::list);
-    } else {
-      sink.failed(cause);
-    }
   }
 
   private void listAgain(Throwable cause) {
@@ -159,43 +136,28 @@ final class Feed {
     }
   }
 
-  /** Reads the range in pages at one revision. Reports nothing after the feed was closed. */
-  private final class Pages {
-    private final List<KeyValue> found = new ArrayList<>();
-
-    void read(KeyRange rest, long revision) {
-      if (closed) {
-        return;
+  private final class Lists implements CopyLoad.Listener {
+    @Override
+    public void onLoaded(List<KeyValue> kvs, long revision, boolean spansFailure) {
+      Events next = new Events();
+      events = next;
+      listSpansFailure = spansFailure;
+      if (accepted(() -> sink.listed(kvs, revision))) {
+        accepted(() -> watch(revision + 1, next));
       }
-      accepted(() -> request(rest, revision));
     }
 
-    private void request(KeyRange rest, long revision) {
-      GetOptions page = GetOptions.DEFAULT.withRevision(revision).withLimit(options.pageSize());
-      keyspace
-          .kv()
-          .get(rest, page)
-          .whenComplete(
-              (result, failure) -> {
-                if (closed) {
-                  return;
-                }
-                if (failure != null) {
-                  listFailed(Completions.unwrap(failure));
-                } else {
-                  // The first page decides the revision; later headers have the current one.
-                  add(result, revision == 0 ? result.revision() : revision);
-                }
-              });
+    @Override
+    public void onInterrupted(Throwable cause) {
+      sink.stale(cause);
     }
 
-    private void add(GetResult result, long revision) {
-      found.addAll(result.kvs());
-      if (result.more() && !result.kvs().isEmpty()) {
-        Bytes last = result.kvs().get(result.kvs().size() - 1).key();
-        read(new KeyRange(KeyOrder.successor(last), range.rangeEnd()), revision);
+    @Override
+    public void onFailed(Throwable cause) {
+      if (cause instanceof EtcdException e && e.code() == StatusCode.CANCELLED) {
+        sink.closed(); // The client was closed.
       } else {
-        listed(found, revision);
+        sink.failed(cause);
       }
     }
   }
@@ -204,11 +166,7 @@ final class Feed {
     private final CompletableFuture<Watcher> own = new ParkingFuture<>();
     private final CopyCheck check =
         new CopyCheck(
-            keyspace,
-            range,
-            options.pageSize(),
-            retries,
-            (cause, isOtherHistory) -> abandon(cause));
+            keyspace, range, options.pageSize(), (cause, isOtherHistory) -> abandon(cause));
     private volatile @Nullable Throwable abandoned;
 
     /** Ends the watcher, so that a list follows its last call. */

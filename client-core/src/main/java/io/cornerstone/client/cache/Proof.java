@@ -66,11 +66,14 @@ final class Proof {
     }
   }
 
-  /** The content was replaced by a list, and gets a new watcher. */
+  /** The content was replaced by a list, and gets a new watcher. {@link #pursue} must follow. */
   void listed() {
     synchronized (lock) {
       removed = lastDoubt;
       isDisconnected = false;
+      if (feed.listSpansFailure()) {
+        doubt(true);
+      }
     }
   }
 

@@ -95,4 +95,7 @@ public interface Environment extends Executor {
 
   /** Returns the work that runs under the leases of the client. */
   LeaseWork leaseWork();
+
+  /** Returns the turns in which the copies of the client read their pages. */
+  PageTurns pageTurns();
 }

@@ -21,6 +21,7 @@ public abstract class SystemEnvironment implements Environment {
   private static final ThreadLocal<Boolean> IS_IN_CALLBACK = new ThreadLocal<>();
 
   private final LeaseWork leaseWork = new LeaseWork(this);
+  private final PageTurns pageTurns = new PageTurns();
   private final EventLoopWarning eventLoops = new EventLoopWarning();
 
   /** Passes a task to the callback executor. */
@@ -123,5 +124,10 @@ public abstract class SystemEnvironment implements Environment {
   @Override
   public LeaseWork leaseWork() {
     return leaseWork;
+  }
+
+  @Override
+  public PageTurns pageTurns() {
+    return pageTurns;
   }
 }

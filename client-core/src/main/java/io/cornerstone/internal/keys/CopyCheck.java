@@ -7,16 +7,16 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
-import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.internal.environment.Completions;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
-import java.util.Map;
-import java.util.concurrent.Executor;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  * disconnected, the cluster can lose its data and use the same revisions for other writes. No
  * header need show that, so every key is compared.
  *
- * <p>A comparison works on a snapshot, so the copy goes on applying events. It reads in pages, and
- * keeps none of them. One comparison runs at a time, and all requests during it cause one more.
- * Thread-safe.
+ * <p>A comparison works on a snapshot, so the copy goes on applying events. It is a {@link
+ * PacedRead}, and keeps no page. One comparison runs at a time, and all requests during it cause
+ * one more. Thread-safe.
  */
 public final class CopyCheck implements Registration {
   private static final Log LOG = Log.of(CopyCheck.class);
@@ -34,9 +34,9 @@ public final class CopyCheck implements Registration {
   private final Keyspace keyspace;
   private final KeyRange range;
   private final int pageSize;
-  private final Executor retries;
   private final Listener listener;
   private volatile boolean isClosed;
+  private volatile @Nullable PacedRead read;
 
   @GuardedBy("this")
   private boolean isComparing;
@@ -49,15 +49,21 @@ public final class CopyCheck implements Registration {
    *
    * @param revision at least the one that the watcher has resumed after. The revision of the last
    *     event would hide the changes that another history has between the two
-   * @param versionOf derives what {@code versions} must have for a key of the cluster
+   * @param keys in the order of keys
+   * @param versionOf derives what {@code keys} must have for a key of the cluster
    * @param whenEqual runs if the cluster has exactly these keys
    */
   public record Snapshot<V>(
-      long revision, Map<Bytes, V> versions, Function<KeyValue, V> versionOf, Runnable whenEqual) {
-    boolean has(KeyValue kv) {
-      return versionOf.apply(kv).equals(versions.get(kv.key()));
+      long revision, List<Key<V>> keys, Function<KeyValue, V> versionOf, Runnable whenEqual) {
+    boolean has(int index, KeyValue kv) {
+      return index < keys.size()
+          && keys.get(index).name().equals(kv.key())
+          && keys.get(index).version().equals(versionOf.apply(kv));
     }
   }
+
+  /** A key of a copy. The size of its value decides how many keys fit into a page. */
+  public record Key<V>(Bytes name, V version, int valueBytes) {}
 
   /** Learns that the copy must be read anew. The check is closed then. */
   public interface Listener {
@@ -68,14 +74,12 @@ public final class CopyCheck implements Registration {
   }
 
   /**
-   * @param retries runs a task after a pause; a read is repeated on it after a transient failure
+   * @param pageSize the most keys of a page
    */
-  public CopyCheck(
-      Keyspace keyspace, KeyRange range, int pageSize, Executor retries, Listener listener) {
+  public CopyCheck(Keyspace keyspace, KeyRange range, int pageSize, Listener listener) {
     this.keyspace = keyspace;
     this.range = range;
     this.pageSize = pageSize;
-    this.retries = retries;
     this.listener = listener;
   }
 
@@ -99,6 +103,10 @@ public final class CopyCheck implements Registration {
   @Override
   public void close() {
     isClosed = true;
+    PacedRead running = read;
+    if (running != null) {
+      running.close();
+    }
   }
 
   private void compareNext() {
@@ -109,7 +117,18 @@ public final class CopyCheck implements Registration {
       isComparing = next != null;
     }
     if (next != null) {
-      new Comparison(next.get()).read(range);
+      compare(next.get());
+    }
+  }
+
+  private void compare(Snapshot<?> copy) {
+    GetOptions pages = GetOptions.DEFAULT.withRevision(copy.revision()).withLimit(pageSize);
+    PacedRead next =
+        PacedRead.comparing(
+            keyspace.kv(), Environment.of(keyspace), range, pages, new Comparison(copy));
+    read = next;
+    if (!isClosed) {
+      next.start();
     }
   }
 
@@ -119,7 +138,7 @@ public final class CopyCheck implements Registration {
   }
 
   /** Its steps run one after the other. */
-  private final class Comparison {
+  private final class Comparison implements PacedRead.Reader {
     private final Snapshot<?> copy;
     private int equalKeys;
 
@@ -127,40 +146,29 @@ public final class CopyCheck implements Registration {
       this.copy = copy;
     }
 
-    void read(KeyRange rest) {
-      if (isClosed) {
-        return;
-      }
-      GetOptions options = GetOptions.DEFAULT.withRevision(copy.revision()).withLimit(pageSize);
-      try {
-        var unused =
-            keyspace
-                .kv()
-                .get(rest, options)
-                .whenComplete((page, failure) -> answered(rest, page, failure));
-      } catch (Throwable e) {
-        outdated(e, false);
-      }
+    @Override
+    public Optional<LongStream> expectedSizes() {
+      return Optional.of(
+          copy.keys().subList(equalKeys, copy.keys().size()).stream()
+              .mapToLong(key -> (long) key.name().size() + key.valueBytes()));
     }
 
-    private void answered(KeyRange rest, GetResult page, @Nullable Throwable failure) {
-      if (isClosed) {
-        return;
+    @Override
+    public boolean onPage(List<KeyValue> kvs) {
+      for (KeyValue kv : kvs) {
+        if (!copy.has(equalKeys, kv)) {
+          differs();
+          return false;
+        }
+        equalKeys++;
       }
-      if (failure != null) {
-        failed(rest, Completions.unwrap(failure));
-      } else if (page.kvs().stream().allMatch(copy::has)) {
-        matched(page);
-      } else {
-        differs();
-      }
+      return true;
     }
 
-    private void matched(GetResult page) {
-      equalKeys += page.kvs().size();
-      if (page.more() && !page.kvs().isEmpty()) {
-        read(new KeyRange(KeyOrder.afterLast(page.kvs()), range.rangeEnd()));
-      } else if (equalKeys == copy.versions().size()) {
+    @Override
+    public void onEnd(long revision) {
+      read = null; // It would keep the snapshot in the heap.
+      if (equalKeys == copy.keys().size()) {
         copy.whenEqual().run();
         compareNext();
       } else {
@@ -168,11 +176,10 @@ public final class CopyCheck implements Registration {
       }
     }
 
-    private void failed(KeyRange rest, Throwable cause) {
+    @Override
+    public void onFailed(Throwable cause) {
       if (cause instanceof EtcdException e && e.error().orElse(null) == EtcdError.FUTURE_REV) {
         otherHistory("it has not reached revision " + copy.revision() + " of a copy in memory");
-      } else if (cause instanceof EtcdException e && e.isTransient()) {
-        retries.execute(() -> read(rest));
       } else {
         outdated(cause, false);
       }

@@ -14,14 +14,15 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.Kv;
-import io.cornerstone.client.kv.ScanOptions;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.Completions;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.keys.PacedRead;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
@@ -30,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -211,12 +211,20 @@ final class ResyncingWatcher implements Watcher {
       known.restoredAs(history);
     }
     KnownKeys.Comparison comparison = known.compare(next, revision);
-    ScanOptions scan = ScanOptions.DEFAULT.withRevision(revision);
-    Listing subscriber = new Listing(comparison);
-    listing = subscriber.isComplete;
+    GetOptions pages = GetOptions.DEFAULT.withRevision(revision).withLimit(PacedRead.PAGE_KEYS_MAX);
+    Listing reader = new Listing(comparison);
+    PacedRead read =
+        PacedRead.loading(
+            source.kv(),
+            Environment.around(source.callbacks()),
+            listedRange,
+            options.noPut() ? pages.withKeysOnly() : pages,
+            reader);
+    listing = reader.isComplete;
     CompletableFuture<Boolean> unused =
-        subscriber.isComplete.whenComplete(
+        reader.isComplete.whenComplete(
             (complete, failure) -> {
+              read.close();
               if (failure != null) {
                 listFailed(gap, failure);
               } else if (complete) {
@@ -226,10 +234,10 @@ final class ResyncingWatcher implements Watcher {
                 finish(gap);
               }
             });
-    source
-        .kv()
-        .scan(listedRange, options.noPut() ? scan.withKeysOnly() : scan)
-        .subscribe(subscriber);
+    if (closed) {
+      reader.isComplete.cancel(false);
+    }
+    read.start();
   }
 
   private void listed(WatchEnd gap, KnownKeys.Comparison comparison, Header header) {
@@ -350,39 +358,32 @@ final class ResyncingWatcher implements Watcher {
   }
 
   /** Compares the listed keys. Completes with false if there are too many. */
-  private static final class Listing implements Flow.Subscriber<KeyValue> {
+  private static final class Listing implements PacedRead.Reader {
     final CompletableFuture<Boolean> isComplete = new ParkingFuture<>();
     private final KnownKeys.Comparison comparison;
-    private Flow.@Nullable Subscription subscription;
 
     Listing(KnownKeys.Comparison comparison) {
       this.comparison = comparison;
     }
 
     @Override
-    public void onSubscribe(Flow.Subscription given) {
-      subscription = given;
-      given.request(Long.MAX_VALUE);
-    }
-
-    @Override
-    public void onNext(KeyValue kv) {
-      if (isComplete.isDone() || !comparison.add(kv)) {
-        Flow.Subscription source = subscription;
-        if (source != null) {
-          source.cancel();
+    public boolean onPage(List<KeyValue> kvs) {
+      for (KeyValue kv : kvs) {
+        if (!comparison.add(kv)) {
+          isComplete.complete(false);
+          return false;
         }
-        isComplete.complete(false);
       }
+      return true;
     }
 
     @Override
-    public void onError(Throwable failure) {
-      isComplete.completeExceptionally(failure);
+    public void onFailed(Throwable cause) {
+      isComplete.completeExceptionally(cause);
     }
 
     @Override
-    public void onComplete() {
+    public void onEnd(long revision) {
       isComplete.complete(true);
     }
   }

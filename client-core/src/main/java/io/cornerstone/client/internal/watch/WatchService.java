@@ -9,7 +9,7 @@ import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.Environment;
-import java.time.Duration;
+import io.cornerstone.internal.keys.PacedRead;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -25,9 +25,6 @@ import java.util.stream.Stream;
 public final class WatchService {
   /** How many watchers share a stream before another one is used. */
   private static final int SHARING = 100;
-
-  /** The pause between two attempts of a list. Each attempt has retries of its own. */
-  private static final Duration LIST_PAUSE = Duration.ofMillis(200);
 
   private final Transport transport;
   private final Kv kv;
@@ -123,6 +120,7 @@ public final class WatchService {
   private final class Lists implements ResyncingWatcher.Source {
     private final KeyRange range;
     private final WatchOptions options;
+    private int failures; // The steps of a resync run one after the other.
 
     Lists(KeyRange range, WatchOptions options) {
       this.range = range;
@@ -151,12 +149,14 @@ public final class WatchService {
 
     @Override
     public void resynced(long revision, int events) {
+      failures = 0;
       transport.observers().report(o -> o.watcherResynced(revision, events));
     }
 
     @Override
     public Executor later() {
-      return Environment.around(transport.callbacks()).delayed(LIST_PAUSE);
+      Environment environment = Environment.around(transport.callbacks());
+      return environment.delayed(PacedRead.pause(environment, ++failures));
     }
   }
 }

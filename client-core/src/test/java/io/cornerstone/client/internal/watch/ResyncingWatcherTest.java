@@ -83,6 +83,18 @@ class ResyncingWatcherTest {
   }
 
   @Test
+  void beginsAListWithASmallPage() {
+    for (int i = 100; i < 200; i++) {
+      kv.write("k" + i, "1");
+    }
+    watcher(ResyncOptions.DEFAULT, 2);
+    plain.get(0).listener.onClosed(new WatchEnd.Compacted(2, 101));
+    steps.run();
+    assertThat(kv.gets).containsExactly("\0 at 0", "\0 at 101", "k131\0 at 101");
+    assertThat(calls).hasSize(101).endsWith("progress 101");
+  }
+
+  @Test
   void repeatsAListAfterATransientFailure() {
     watcher(ResyncOptions.DEFAULT, 2);
     kv.failNext(new EtcdException(StatusCode.UNAVAILABLE, null, "away"));

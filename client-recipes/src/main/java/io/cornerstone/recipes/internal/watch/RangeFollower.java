@@ -5,7 +5,6 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
@@ -15,21 +14,19 @@ import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.keys.CopyCheck;
+import io.cornerstone.internal.keys.CopyLoad;
+import io.cornerstone.internal.keys.PacedRead;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.plumbing.Backoff;
-import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
-import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -52,12 +49,14 @@ public final class RangeFollower implements Registration {
   /** How many events may wait for the first call of the listener, which holds no watcher back. */
   private static final int EARLY_EVENTS_MAX = 10_000;
 
-  private static final int COMPARED_PAGE_SIZE = 1_000;
+  /** As for a get, a range that takes half of the heap is refused. */
+  private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 2;
 
   private final Client client;
   private final KeyRange range;
   private final Listener listener;
   private final Slot watcher = new Slot();
+  private final Slot loading = new Slot();
   private final Map<Bytes, KeyValue> keys = new TreeMap<>(); // Calls come one after the other.
   private final Backoff refusals; // Owned with the copy.
 
@@ -175,30 +174,14 @@ public final class RangeFollower implements Registration {
     }
     Slot own = new Slot(); // First: the watcher may be replaced at once.
     Events events = new Events(own);
+    CopyLoad load = new CopyLoad(client, range, PacedRead.PAGE_KEYS_MAX, BYTES_MAX, events);
     watcher.put(own);
+    loading.put(load);
     Watcher started = client.watch().range(range).listen(new WatchRetry(client, events));
     events.started = started;
     own.put(started::close);
     // If the watcher is refused, the read names the cause more exactly.
-    var unused =
-        started
-            .created()
-            .handle((revision, refused) -> isClosed)
-            .thenCompose(
-                isOver ->
-                    isOver
-                        ? ParkingFuture.<GetResult>failedFuture(new CancellationException())
-                        : Retry.untilAnswered(client, () -> client.kv().get(range), e -> isClosed))
-            .whenCompleteAsync(
-                (found, failure) -> {
-                  if (failure == null) {
-                    events.listed(found);
-                  } else if (!isClosed) {
-                    own.close();
-                    end(asRefusal(Failures.unwrap(failure)));
-                  }
-                },
-                client.callbackExecutor());
+    var unused = started.created().whenComplete((revision, refused) -> load.start());
   }
 
   private static EtcdException asRefusal(Throwable failure) {
@@ -233,19 +216,15 @@ public final class RangeFollower implements Registration {
   public void close() {
     isClosed = true;
     watcher.close();
+    loading.close();
   }
 
-  private final class Events implements WatchListener {
+  private final class Events implements WatchListener, CopyLoad.Listener {
     private final CompletableFuture<Void> listed = new ParkingFuture<>();
     private CompletableFuture<Void> lastCall = listed; // Only the calls of the watcher use it.
     private final Registration own;
     private final CopyCheck check =
-        new CopyCheck(
-            client,
-            range,
-            COMPARED_PAGE_SIZE,
-            retry -> Environment.of(client).after(Backoff.about(PAUSE_FIRST, client), retry),
-            this::onOutdated);
+        new CopyCheck(client, range, PacedRead.PAGE_KEYS_MAX, this::onOutdated);
     private volatile @Nullable Watcher started; // Set before the list is requested.
     private volatile boolean isOutdated;
     private volatile boolean isOtherHistory;
@@ -260,14 +239,22 @@ public final class RangeFollower implements Registration {
       return earlyEvents > EARLY_EVENTS_MAX;
     }
 
-    void listed(GetResult found) {
-      listedAt = found.revision();
+    /** The watcher has run during the load, and each of its reconnections causes a comparison. */
+    @Override
+    public void onLoaded(List<KeyValue> kvs, long revision, boolean spansFailure) {
+      listedAt = revision;
       keys.keySet().forEach(listener::onChanged);
       keys.clear();
-      found.kvs().forEach(kv -> keys.put(kv.key(), kv));
+      kvs.forEach(kv -> keys.put(kv.key(), kv));
       keys.keySet().forEach(listener::onChanged);
       report(listedAt);
       listed.complete(null);
+    }
+
+    @Override
+    public void onFailed(Throwable cause) {
+      own.close();
+      end(asRefusal(cause));
     }
 
     /** Runs a call of the watcher after the list and all earlier calls; never if the list fails. */
@@ -326,7 +313,9 @@ public final class RangeFollower implements Registration {
     }
 
     private void compareAt(long revision) {
-      var snapshot = new CopyCheck.Snapshot<>(revision, new HashMap<>(keys), kv -> kv, () -> {});
+      var copy =
+          keys.values().stream().map(kv -> new CopyCheck.Key<>(kv.key(), kv, kv.value().size()));
+      var snapshot = new CopyCheck.Snapshot<>(revision, copy.toList(), kv -> kv, () -> {});
       check.request(() -> snapshot);
     }
 

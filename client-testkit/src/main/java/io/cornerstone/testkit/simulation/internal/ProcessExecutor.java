@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.LeaseWork;
+import io.cornerstone.internal.environment.PageTurns;
 import io.cornerstone.internal.environment.ProcessFacts;
 import io.cornerstone.internal.environment.TimeLimits;
 import java.time.Duration;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProcessExecutor extends AbstractExecutorService
     implements ScheduledExecutorService, RandomGenerator, InstantSource, Environment {
   private final LeaseWork leaseWork = new LeaseWork(this);
+  private final PageTurns pageTurns = new PageTurns();
   private final ProcessThreads threads;
   private boolean isShutdown;
   private boolean isStopped; // Runs not even the tasks that are queued.
@@ -245,5 +247,10 @@ public final class ProcessExecutor extends AbstractExecutorService
   @Override
   public LeaseWork leaseWork() {
     return leaseWork;
+  }
+
+  @Override
+  public PageTurns pageTurns() {
+    return pageTurns;
   }
 }
