@@ -213,7 +213,9 @@ public final class Coordinator implements AutoCloseable {
   public LeaderTask runEvery(String name, Duration period, CoordinatedHold.Work<Exception> job) {
     Arguments.requirePositive(period, "period");
     PeriodicRuns runs = new PeriodicRuns(context, name, period, requireNonNull(job, "job"));
-    return new LeaderTask(LeaderLoop.start(context, name, NameUse.JOB, LeaderWork.ofLoop(runs)));
+    return new LeaderTask(
+        LeaderLoop.start(
+            context, name, NameUse.JOB, LeaderWork.ofLoop(runs), context.runner().tasks()));
   }
 
   /**

@@ -4,6 +4,9 @@ import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.LeaderLoop;
 import io.cornerstone.recipes.coordinator.internal.LeaderWork;
 import io.cornerstone.recipes.coordinator.internal.NameUse;
+import io.cornerstone.recipes.coordinator.internal.Supervising;
+import io.cornerstone.recipes.internal.work.Runner;
+import io.cornerstone.recipes.internal.work.Tasks;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 
@@ -57,7 +60,9 @@ public final class LeaderTask implements AutoCloseable {
     LeaderWork work =
         LeaderWork.ofTask(
             context, term -> task.run(new CoordinatedHold(context.client(), term.hold())));
-    return new LeaderTask(LeaderLoop.start(context, name, NameUse.ELECTION, work));
+    Runner runner = context.runner();
+    Tasks tasks = task instanceof Supervising ? runner.supervisingTasks() : runner.tasks();
+    return new LeaderTask(LeaderLoop.start(context, name, NameUse.ELECTION, work, tasks));
   }
 
   static LeaderTask start(Context context, String name, Listener listener) {
@@ -66,7 +71,8 @@ public final class LeaderTask implements AutoCloseable {
             context,
             term -> listener.onElected(holdOf(context, term)),
             term -> listener.onRevoked(holdOf(context, term)));
-    return new LeaderTask(LeaderLoop.start(context, name, NameUse.ELECTION, work));
+    Tasks tasks = context.runner().supervisingTasks();
+    return new LeaderTask(LeaderLoop.start(context, name, NameUse.ELECTION, work, tasks));
   }
 
   /**

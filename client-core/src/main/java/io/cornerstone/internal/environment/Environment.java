@@ -76,6 +76,22 @@ public interface Environment extends Executor {
   /** Runs each task on a new thread of the user's factory. A simulation uses its own threads. */
   Executor threads(ThreadFactory factory);
 
+  /**
+   * As {@link #threads(ThreadFactory)}, for tasks that stop other work. A virtual thread can wait
+   * for a carrier without a limit, so {@link #threads(String)} takes the place of such threads.
+   */
+  default Executor platformThreads(ThreadFactory factory, String name) {
+    return threads(factory);
+  }
+
+  /**
+   * Returns the executor for callbacks that stop other work. It is this one, unless that runs its
+   * tasks on virtual threads.
+   */
+  default Executor stoppingCallbacks() {
+    return this;
+  }
+
   /** Runs a task on a new thread, which keeps the JVM alive until the task has ended. */
   void startThread(String name, Runnable task);
 

@@ -1,5 +1,7 @@
 package io.cornerstone.internal.environment;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Registration;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -11,7 +13,10 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** The environment with the clocks and the threads of the JVM. */
 public abstract class SystemEnvironment implements Environment {
@@ -23,6 +28,7 @@ public abstract class SystemEnvironment implements Environment {
   private final LeaseWork leaseWork = new LeaseWork(this);
   private final PageTurns pageTurns = new PageTurns();
   private final EventLoopWarning eventLoops = new EventLoopWarning();
+  private volatile boolean hasVirtualCallbacks;
 
   /** Passes a task to the callback executor. */
   protected abstract void dispatch(Runnable task);
@@ -32,7 +38,15 @@ public abstract class SystemEnvironment implements Environment {
     dispatch(() -> runAsCallback(task));
   }
 
-  private static void runAsCallback(Runnable task) {
+  @Override
+  public final Executor stoppingCallbacks() {
+    return hasVirtualCallbacks ? threads("cornerstone-stop") : this;
+  }
+
+  private void runAsCallback(Runnable task) {
+    if (!hasVirtualCallbacks && Thread.currentThread().isVirtual()) {
+      hasVirtualCallbacks = true;
+    }
     Boolean before = IS_IN_CALLBACK.get();
     IS_IN_CALLBACK.set(true);
     try {
@@ -80,15 +94,43 @@ public abstract class SystemEnvironment implements Environment {
   @Override
   public final Executor threads(ThreadFactory factory) {
     ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    return task -> start(create(factory, task), loader);
+  }
+
+  private static Thread create(ThreadFactory factory, Runnable task) {
+    Thread thread = factory.newThread(task);
+    if (thread == null) {
+      throw new RejectedExecutionException("the thread factory has returned no thread");
+    }
+    return thread;
+  }
+
+  private static void start(Thread thread, @Nullable ClassLoader loader) {
+    if (thread.getContextClassLoader() == Thread.currentThread().getContextClassLoader()) {
+      thread.setContextClassLoader(loader);
+    }
+    thread.start();
+  }
+
+  /** Only a thread tells what its factory makes, so the first virtual one ends without a task. */
+  @Override
+  public final Executor platformThreads(ThreadFactory factory, String name) {
+    ClassLoader loader = Thread.currentThread().getContextClassLoader();
+    Executor own = threads(name);
+    AtomicBoolean isVirtual = new AtomicBoolean();
     return task -> {
-      Thread thread = factory.newThread(task);
-      if (thread == null) {
-        throw new RejectedExecutionException("the thread factory has returned no thread");
+      if (!isVirtual.get()) {
+        AtomicReference<Runnable> given = new AtomicReference<>(task);
+        Thread thread = create(factory, () -> requireNonNull(given.get()).run());
+        if (!thread.isVirtual()) {
+          start(thread, loader);
+          return;
+        }
+        isVirtual.set(true);
+        given.set(() -> {});
+        thread.start(); // The factory may count a thread until it has ended.
       }
-      if (thread.getContextClassLoader() == Thread.currentThread().getContextClassLoader()) {
-        thread.setContextClassLoader(loader);
-      }
-      thread.start();
+      own.execute(task);
     };
   }
 

@@ -4,6 +4,7 @@ import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LeaderTask;
+import io.cornerstone.recipes.coordinator.internal.Supervising;
 import io.cornerstone.spring.internal.Phases;
 import io.cornerstone.spring.internal.ReadyStart;
 import java.util.List;
@@ -63,7 +64,9 @@ final class LeaderInitiator implements SmartLifecycle {
   private void campaign() {
     Coordinator connected = coordinator.get();
     tasks =
-        roles.stream().map(role -> connected.lead(prefix + role.getRole(), role::lead)).toList();
+        roles.stream()
+            .map(role -> connected.lead(prefix + role.getRole(), Supervising.of(role::lead)))
+            .toList();
   }
 
   @Override

@@ -104,6 +104,24 @@ class LeaderElectionIT {
   }
 
   @Test
+  void theRevocationNeedsNoCarrierOfVirtualThreads() {
+    List<Thread> threads = new CopyOnWriteArrayList<>();
+    instance("a")
+        .withPropertyValues("spring.threads.virtual.enabled=true")
+        .withInitializer(
+            context ->
+                context.addApplicationListener(
+                    event -> {
+                      if (event instanceof AbstractLeaderEvent) {
+                        threads.add(Thread.currentThread());
+                      }
+                    }))
+        .run(context -> awaitLog("a gets leader"));
+
+    assertThat(threads).hasSize(2).noneMatch(Thread::isVirtual);
+  }
+
+  @Test
   void aCandidateThatBlocksIsInterruptedAndAThrowingOneIsStillRevoked() {
     Candidate blocking =
         new AbstractCandidate("id", "blocker") {

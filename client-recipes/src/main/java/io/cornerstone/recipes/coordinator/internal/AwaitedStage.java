@@ -1,11 +1,15 @@
 package io.cornerstone.recipes.coordinator.internal;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.contention.HeldWork;
+import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** Keeps a thread under its lock until the stage that its work has returned is complete. */
 public final class AwaitedStage {
@@ -20,6 +24,29 @@ public final class AwaitedStage {
    */
   public static void await(Client client, CompletionStage<?> stage) throws InterruptedException {
     CompletableFuture<?> work = stage.toCompletableFuture();
+    try (Registration unused = cancelWithoutCarrier(Environment.of(client), work)) {
+      awaitOrCancel(client, work);
+    }
+  }
+
+  /**
+   * The stage may go on while a virtual thread waits for a carrier, so another thread cancels it.
+   */
+  private static Registration cancelWithoutCarrier(
+      Environment environment, CompletableFuture<?> work) {
+    if (work.isDone() || !environment.isVirtual(Thread.currentThread())) {
+      return () -> {};
+    }
+    CompletableFuture<Void> unsafe = HeldWork.endOfWatchOnThisThread();
+    Executor threads = environment.threads("cornerstone-stop");
+    return Execution.onStop(
+        () -> {
+          var unused = unsafe.thenRunAsync(() -> work.cancel(true), threads);
+        });
+  }
+
+  private static void awaitOrCancel(Client client, CompletableFuture<?> work)
+      throws InterruptedException {
     try {
       Deadline.never(client).await(work);
     } catch (InterruptedException interrupt) {

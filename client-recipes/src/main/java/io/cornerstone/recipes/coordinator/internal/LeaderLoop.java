@@ -80,19 +80,20 @@ public final class LeaderLoop implements Registration {
     ENDED
   }
 
-  private LeaderLoop(Context context, String name, NameUse use, LeaderWork work) {
+  private LeaderLoop(Context context, String name, NameUse use, LeaderWork work, Tasks tasks) {
     Environment environment = Environment.of(context.client());
     this.context = context;
     this.name = Arguments.requireName(name);
     this.use = use;
     this.work = work;
-    this.tasks = context.runner().tasks();
+    this.tasks = tasks;
     this.steps = new SerialExecutor(environment);
   }
 
   /** Starts to campaign. */
-  public static LeaderLoop start(Context context, String name, NameUse use, LeaderWork work) {
-    LeaderLoop loop = new LeaderLoop(context, name, use, work);
+  public static LeaderLoop start(
+      Context context, String name, NameUse use, LeaderWork work, Tasks tasks) {
+    LeaderLoop loop = new LeaderLoop(context, name, use, work, tasks);
     loop.claim.put(context.names().claim(name, use));
     loop.part = context.lifecycle().addTerms(loop::stop, loop.tasks::includesCaller);
     loop.steps.execute(loop::campaign);

@@ -222,7 +222,8 @@ public final class HeldWork {
     }
     watchdog.thread = null;
     watchdog.future = running;
-    Executor canceller = running instanceof QuickToCancel ? Runnable::run : callbacks;
+    Executor canceller =
+        running instanceof QuickToCancel ? Runnable::run : watchdog.environment.stoppingCallbacks();
     var unusedStop = stopped.thenRunAsync(() -> running.cancel(true), canceller);
     var unusedCancel = result.whenComplete((value, failure) -> running.cancel(true));
     var unusedEnd =

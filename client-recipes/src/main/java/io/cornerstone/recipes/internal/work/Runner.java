@@ -21,6 +21,7 @@ public record Runner(
     WorkInterceptor interceptor,
     Optional<ThreadFactory> threadFactory,
     Duration patience) {
+  private static final String THREAD_NAME = "cornerstone-work";
 
   /** Creates a runner for a recipe that has no coordinator. */
   static Runner of(Client client) {
@@ -37,7 +38,20 @@ public record Runner(
     Executor threads =
         threadFactory
             .map(environment()::threads)
-            .orElseGet(() -> environment().threads("cornerstone-work"));
+            .orElseGet(() -> environment().threads(THREAD_NAME));
+    return new Tasks(this, threads, true);
+  }
+
+  /**
+   * As {@link #tasks}, for code that starts and stops work on other threads. It gets no virtual
+   * thread, since that work would go on while the stop waits for a carrier. That includes the code
+   * that starts the work, because the stop comes only after it has returned.
+   */
+  public Tasks supervisingTasks() {
+    Executor threads =
+        threadFactory
+            .map(factory -> environment().platformThreads(factory, THREAD_NAME))
+            .orElseGet(() -> environment().threads(THREAD_NAME));
     return new Tasks(this, threads, true);
   }
 

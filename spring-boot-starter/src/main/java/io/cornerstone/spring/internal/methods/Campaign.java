@@ -7,6 +7,7 @@ import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.LeaderTask;
+import io.cornerstone.recipes.coordinator.internal.Supervising;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leader;
 import java.time.Duration;
@@ -27,7 +28,9 @@ final class Campaign {
   /** Begins to campaign. Does not block. */
   Campaign(Coordinator coordinator, String election) {
     gate = new LeaderGate(coordinator.client(), System::nanoTime);
-    task = coordinator.lead(election, hold -> gate.serve(hold, () -> firstResult.complete(true)));
+    task =
+        coordinator.lead(
+            election, Supervising.of(hold -> gate.serve(hold, () -> firstResult.complete(true))));
     Registration observation =
         new Election(coordinator.client(), election)
             .observe(

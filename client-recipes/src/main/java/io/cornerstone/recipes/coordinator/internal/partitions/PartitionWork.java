@@ -69,23 +69,27 @@ public final class PartitionWork {
   }
 
   private PartitionWork(
-      Context context, String name, Function<Runs, CompletableFuture<WorkEnd>> run) {
+      Context context, String name, Tasks tasks, Function<Runs, CompletableFuture<WorkEnd>> run) {
     this.lifecycle = context.lifecycle();
     this.name = name;
     this.environment = Environment.of(context.client());
     this.run = run;
-    this.tasks = context.runner().tasks();
+    this.tasks = tasks;
   }
 
   /** Creates work in which each run is a task on a thread of its own. */
   public static PartitionWork ofTask(Context context, String name, Code task) {
-    return new PartitionWork(context, name, runs -> runs.start(task));
+    return new PartitionWork(context, name, context.runner().tasks(), runs -> runs.start(task));
   }
 
   /** Creates work in which each run lasts from one callback to the other. */
   public static PartitionWork ofCallbacks(
       Context context, String name, Code onAssigned, Code onRevoked) {
-    return new PartitionWork(context, name, runs -> runs.startTerm(onAssigned, onRevoked));
+    return new PartitionWork(
+        context,
+        name,
+        context.runner().supervisingTasks(),
+        runs -> runs.startTerm(onAssigned, onRevoked));
   }
 
   /** Whether the calling thread runs a task or a callback of these partitions. */
