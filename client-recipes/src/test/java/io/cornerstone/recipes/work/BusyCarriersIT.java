@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
+import io.cornerstone.client.fake.Eventually;
+import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.PartitionHold;
 import io.cornerstone.recipes.Partitions;
+import io.cornerstone.recipes.internal.context.Execution;
+import io.cornerstone.recipes.internal.work.RunningWork;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.fault.FaultProxy;
 import io.cornerstone.testkit.junit.WithCluster;
@@ -26,6 +30,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import jdk.management.VirtualThreadSchedulerMXBean;
 import org.junit.jupiter.api.AfterEach;
@@ -157,6 +162,32 @@ class BusyCarriersIT {
                         })));
     isHeld.get();
     return stage;
+  }
+
+  @Test
+  void noPlatformThreadWaitsForTheListOfWorkBehindAVirtualOne(Client client) throws Exception {
+    RunningWork work = new RunningWork(client);
+    CompletableFuture<Void> isLocked = new CompletableFuture<>();
+    CompletableFuture<Void> mayUnlock = new CompletableFuture<>();
+    Execution execution = new Execution(Environment.of(client), WAIT);
+    execution.whenStopped(
+        () -> {
+          isLocked.complete(null);
+          mayUnlock.join();
+        });
+    RunningWork.Activity activity = work.begin("work", execution);
+    execution.detachThread();
+    Thread.ofPlatform().start(activity::interrupt);
+    isLocked.get();
+    Thread first = Thread.startVirtualThread(() -> work.begin("first").end());
+    Eventually.holds(() -> first.getState() == Thread.State.WAITING);
+    occupyCarriers();
+    Thread second = Thread.ofPlatform().start(() -> work.begin("second").end());
+    Eventually.holds(() -> LockSupport.getBlocker(second) != null);
+
+    mayUnlock.complete(null);
+
+    assertThat(second.join(WAIT)).isTrue();
   }
 
   @Test

@@ -3,11 +3,13 @@ package io.cornerstone.recipes.internal.plumbing;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.client.Registration;
+import io.cornerstone.internal.environment.QueuelessLock;
 import io.cornerstone.internal.text.Log;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +24,16 @@ public final class Listeners<T> implements Registration {
 
   private final Executor executor;
 
-  @GuardedBy("this")
+  /** The notice of a loss must not wait behind a virtual thread that adds its listener. */
+  private final Lock lock = new QueuelessLock();
+
+  @GuardedBy("lock")
   private final Set<Listener> waiting = new LinkedHashSet<>();
 
-  @GuardedBy("this")
+  @GuardedBy("lock")
   private @Nullable T outcome;
 
-  @GuardedBy("this")
+  @GuardedBy("lock")
   private boolean isClosed;
 
   /**
@@ -51,11 +56,14 @@ public final class Listeners<T> implements Registration {
   public Registration add(Consumer<? super T> consumer) {
     Listener added = new Listener(consumer);
     T value;
-    synchronized (this) {
+    lock.lock();
+    try {
       value = outcome;
       if (value != null || !isClosed) {
         waiting.add(added);
       }
+    } finally {
+      lock.unlock();
     }
     if (value != null) { // The earlier listeners may have been called already.
       executor.execute(() -> added.notifyListener(value));
@@ -68,31 +76,49 @@ public final class Listeners<T> implements Registration {
    */
   public void notifyListeners(T value) {
     List<Listener> due;
-    synchronized (this) {
+    lock.lock();
+    try {
       if (outcome != null) {
         return;
       }
       outcome = value;
       due = List.copyOf(waiting);
+    } finally {
+      lock.unlock();
     }
     due.forEach(listener -> executor.execute(() -> listener.notifyListener(value)));
   }
 
   /** How many listeners have not been called. */
-  public synchronized int size() {
-    return waiting.size();
+  public int size() {
+    lock.lock();
+    try {
+      return waiting.size();
+    } finally {
+      lock.unlock();
+    }
   }
 
   /** Removes all listeners, because the event will not happen. */
   @Override
-  public synchronized void close() {
-    isClosed = true;
-    waiting.clear();
+  public void close() {
+    lock.lock();
+    try {
+      isClosed = true;
+      waiting.clear();
+    } finally {
+      lock.unlock();
+    }
   }
 
   @CanIgnoreReturnValue
-  private synchronized boolean remove(Listener listener) {
-    return waiting.remove(listener);
+  private boolean remove(Listener listener) {
+    lock.lock();
+    try {
+      return waiting.remove(listener);
+    } finally {
+      lock.unlock();
+    }
   }
 
   private final class Listener implements Registration {

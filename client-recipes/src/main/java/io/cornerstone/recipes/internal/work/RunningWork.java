@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -164,11 +165,26 @@ public final class RunningWork {
 
   @CanIgnoreReturnValue
   private <T> T locked(Supplier<T> action) {
-    lock.lock();
+    takeLock();
     try {
       return action.get();
     } finally {
       lock.unlock();
+    }
+  }
+
+  /**
+   * A release wakes only the first waiter, which may be a virtual thread without a carrier. So a
+   * platform thread, which may have to stop work, does not rely on being woken.
+   */
+  private void takeLock() {
+    if (Thread.currentThread().isVirtual()) {
+      lock.lock();
+      return;
+    }
+    boolean isTaken = lock.tryLock();
+    while (!isTaken) {
+      isTaken = Threads.uninterruptibly(() -> lock.tryLock(1, TimeUnit.MILLISECONDS));
     }
   }
 
