@@ -49,6 +49,9 @@ public final class CoordinatedQueue<T> {
   /** All objects of one name put through one queue object, so their puts share requests. */
   private final SharedStates.Handle<WorkQueue<Bytes>> producer;
 
+  /** Equal lookups take their items together, or they would all race for each item. */
+  private final SharedStates.Handle<WorkQueue<T>> consumer;
+
   /** Handles the payload of an item. */
   @FunctionalInterface
   public interface Handler<T> {
@@ -74,6 +77,12 @@ public final class CoordinatedQueue<T> {
                 List.of(WorkQueue.class, name, options.capacity()),
                 () -> new WorkQueue<>(context.sessions(), name, Codec.BYTES, options),
                 WorkQueue::closeAsync);
+    this.consumer =
+        context
+            .states()
+            .handle(
+                List.of(Delivery.class, name, codec, options),
+                () -> new WorkQueue<>(context.sessions(), name, codec, options));
   }
 
   /** As {@link #put(Object, ItemOptions)}, with the default options. */
@@ -179,7 +188,7 @@ public final class CoordinatedQueue<T> {
    */
   public Delivery<T> take() throws InterruptedException {
     context.lifecycle().requireAdmitted();
-    return context.waits().await(queue.take());
+    return context.waits().await(consumer.during(WorkQueue::take));
   }
 
   /**
@@ -193,7 +202,11 @@ public final class CoordinatedQueue<T> {
     context.lifecycle().requireAdmitted();
     try {
       return Optional.of(
-          context.waits().await(queue.take(timeout), Deadline.never(context.client())));
+          context
+              .waits()
+              .await(
+                  consumer.during(shared -> shared.take(timeout)),
+                  Deadline.never(context.client())));
     } catch (TimeoutException e) {
       return Optional.empty();
     }

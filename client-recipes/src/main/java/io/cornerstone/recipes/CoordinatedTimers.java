@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
+import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.text.Printable;
@@ -15,12 +16,14 @@ import io.cornerstone.recipes.coordinator.internal.timers.TimerWorker;
 import io.cornerstone.recipes.internal.commit.CallerTransactions.Recipe;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
+import io.cornerstone.recipes.internal.plumbing.CallerLines.Place;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.queue.QueueOptions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /**
  * Timers that are stored in the cluster, each under a key. Any instance can set, read and cancel
@@ -48,6 +51,8 @@ import java.util.concurrent.CompletableFuture;
  * @param <T> the type of the payloads
  */
 public final class CoordinatedTimers<T> {
+  private static final int CHANGES_MAX = 4;
+
   private final Context context;
   private final TimerStore store;
   private final SharedStates.Handle<LastCreation> last;
@@ -97,7 +102,7 @@ public final class CoordinatedTimers<T> {
     requireTimes(schedule);
     Bytes encoded = encode(payload);
     context.transactions().onImmediateWrite(Recipe.TIMERS, store.keys().name());
-    context.get(store.set(key, schedule, encoded, last.get()));
+    change(key, () -> store.set(key, schedule, encoded, last.get()));
   }
 
   /**
@@ -127,6 +132,31 @@ public final class CoordinatedTimers<T> {
     return requireNonNull(codec.encode(payload), "the codec returned null");
   }
 
+  /**
+   * Makes a change when few others of the same timer are under way. Each change that wins makes all
+   * of those start again. In an outage, the callers that wait fail with the next one that has
+   * tried.
+   */
+  @CanIgnoreReturnValue
+  private <R> R change(String key, Supplier<CompletableFuture<R>> request)
+      throws InterruptedException {
+    Object timer = List.of(TimerStore.class, store.keys().name(), TimerKeys.requireKey(key));
+    try (Place<EtcdException> place = context.lines().join(timer, CHANGES_MAX)) {
+      Optional<EtcdException> outage = context.get(place.outcome());
+      if (outage.isPresent()) {
+        throw outage.get();
+      }
+      try {
+        return context.get(request.get());
+      } catch (EtcdException e) {
+        if (e.isTransient()) {
+          place.share(e);
+        }
+        throw e;
+      }
+    }
+  }
+
   private String title() {
     return Recipe.TIMERS.title(store.keys().name());
   }
@@ -140,7 +170,7 @@ public final class CoordinatedTimers<T> {
   @CanIgnoreReturnValue
   public boolean cancel(String key) throws InterruptedException {
     context.transactions().onImmediateWrite(Recipe.TIMERS, store.keys().name());
-    return context.get(store.cancel(key)).isSet();
+    return change(key, () -> store.cancel(key)).isSet();
   }
 
   /** As {@link #cancel}, after the commit; see {@link #setAfterCommit}. */
@@ -160,7 +190,7 @@ public final class CoordinatedTimers<T> {
    */
   @CanIgnoreReturnValue
   public boolean pause(String key) throws InterruptedException {
-    return context.get(store.pause(key));
+    return change(key, () -> store.pause(key));
   }
 
   /**
@@ -171,7 +201,7 @@ public final class CoordinatedTimers<T> {
    */
   @CanIgnoreReturnValue
   public boolean resume(String key) throws InterruptedException {
-    return context.get(store.resume(key));
+    return change(key, () -> store.resume(key));
   }
 
   /**
@@ -185,7 +215,7 @@ public final class CoordinatedTimers<T> {
    */
   @CanIgnoreReturnValue
   public boolean runNow(String key) throws InterruptedException {
-    return context.get(store.runNow(key));
+    return change(key, () -> store.runNow(key));
   }
 
   /** Counts the timers in each state, with one request that reads none of them. */
@@ -235,7 +265,7 @@ public final class CoordinatedTimers<T> {
    */
   @CanIgnoreReturnValue
   public boolean replay(String key) throws InterruptedException {
-    return TimerStore.canReplay(context.get(store.replay(key)));
+    return TimerStore.canReplay(change(key, () -> store.replay(key)));
   }
 
   /**
@@ -248,7 +278,7 @@ public final class CoordinatedTimers<T> {
    */
   @CanIgnoreReturnValue
   public boolean dismiss(String key, Instant scheduledAt) throws InterruptedException {
-    return context.get(store.dismiss(key, requireNonNull(scheduledAt, "scheduledAt")));
+    return change(key, () -> store.dismiss(key, requireNonNull(scheduledAt, "scheduledAt")));
   }
 
   /**

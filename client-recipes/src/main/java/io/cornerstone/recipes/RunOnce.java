@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.base.Throwables;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.Registration;
+import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
@@ -12,10 +14,12 @@ import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.internal.text.Printable;
+import io.cornerstone.recipes.coordinator.internal.ClusterLock;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.NoSession;
 import io.cornerstone.recipes.internal.layout.OnceRecord;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.CallerLines.Place;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.work.Task;
@@ -24,6 +28,8 @@ import io.cornerstone.recipes.internal.work.WorkId;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +40,9 @@ final class RunOnce {
 
   /** A waiter reads the record after this time, so one that has died delays no other for longer. */
   private static final Duration ROUND = Duration.ofSeconds(5);
+
+  /** So many callers read the record at a time. Further ones share the answer of a later read. */
+  private static final int READS_MAX = 8;
 
   private final Context context;
   private final Client client;
@@ -71,9 +80,7 @@ final class RunOnce {
     while (!isDone(deadline)) {
       requireNoTransaction();
       try {
-        return lock.<Boolean, Exception>call(
-            Collections.min(List.of(ROUND, deadline.left())),
-            hold -> !isDone(deadline) && runAndRecord(hold, work));
+        return runRound(deadline, work);
       } catch (HoldLostException e) {
         if (isRecorded) {
           return true;
@@ -108,6 +115,37 @@ final class RunOnce {
     }
   }
 
+  /**
+   * Waits for the lock for one round, and runs the work unless it is done by then. The callers of
+   * this process line up for that, so that they need not all take the lock to find the record.
+   */
+  private boolean runRound(Deadline deadline, CoordinatedHold.Work<?> work) throws Exception {
+    Deadline round = Deadline.after(Collections.min(List.of(ROUND, deadline.left())), client);
+    try (Place<Boolean> place = context.lines().join(List.of(RunOnce.class, name), 1)) {
+      if (place.hasWaited() && isDoneByOthers(place, round, deadline)) {
+        return false;
+      }
+      return lock.<Boolean, Exception>call(
+          round.left(), hold -> !isDone(deadline) && runAndRecord(hold, work));
+    }
+  }
+
+  private boolean isDoneByOthers(Place<Boolean> place, Deadline round, Deadline deadline)
+      throws InterruptedException, TimeoutException {
+    try (Registration unused = ClusterLock.mutex(context, OnceRecord.lockName(name)).beginWait()) {
+      if (context.waits().await(place.outcome(), round).isPresent()) {
+        return true;
+      }
+    } catch (TimeoutException e) {
+      return false; // The lock names the obstacle.
+    }
+    boolean isDone = isDone(deadline);
+    if (isDone) {
+      place.share(true);
+    }
+    return isDone;
+  }
+
   private String late(Deadline deadline, @Nullable String obstacle) {
     return "%s was not complete within %s: %s"
         .formatted(name, Durations.text(deadline.timeout()), obstacle);
@@ -124,14 +162,16 @@ final class RunOnce {
     Deadline limit =
         deadline.isNever() ? deadline : Deadline.after(deadline.left(), client).withAttempt();
     AtomicBoolean isOver = new AtomicBoolean();
-    try {
-      return context
-          .waits()
-          .await(
-              Retry.untilAnswered(client, () -> client.kv().get(key), failure -> isOver.get()),
-              limit)
-          .first()
-          .isPresent();
+    try (Place<Boolean> place = context.lines().join(List.of(OnceRecord.class, name), READS_MAX)) {
+      Optional<Boolean> shared = context.waits().await(place.outcome(), limit);
+      if (shared.isPresent()) {
+        return shared.get();
+      }
+      CompletableFuture<GetResult> read =
+          Retry.untilAnswered(client, () -> client.kv().get(key), failure -> isOver.get());
+      boolean isDone = context.waits().await(read, limit).first().isPresent();
+      place.share(isDone);
+      return isDone;
     } catch (TimeoutException e) {
       throw NoSession.timeout(context.sessions(), late(deadline, "the cluster does not answer"));
     } finally {

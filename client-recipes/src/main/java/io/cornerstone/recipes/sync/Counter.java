@@ -9,6 +9,8 @@ import io.cornerstone.client.txn.TxnResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /**
  * An integer that several processes change atomically. It is stored as decimal text and starts at
@@ -83,9 +85,19 @@ public final class Counter {
    * @return whether the number was replaced
    */
   public CompletableFuture<Boolean> compareAndSet(long expected, long number) {
+    AtomicInteger matches = new AtomicInteger();
+    // If another writer has just stored this very number, all its rivals would write again in turn.
+    BooleanSupplier isStoredByOther = () -> expected == number && matches.get() > 1;
     return value
-        .replace(present -> present.orElse(0L) == expected ? Optional.of(number) : Optional.empty())
-        .thenApply(Optional::isPresent);
+        .replace(
+            present -> {
+              if (present.orElse(0L) != expected) {
+                return Optional.empty();
+              }
+              matches.incrementAndGet();
+              return isStoredByOther.getAsBoolean() ? Optional.empty() : Optional.of(number);
+            })
+        .thenApply(written -> written.isPresent() || isStoredByOther.getAsBoolean());
   }
 
   /** Adds 1. @return the new number */

@@ -5,6 +5,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.coordinator.internal.LockLine.Share;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Slot;
@@ -40,6 +41,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
   private final List<String> names; // Sorted.
   private final NameUse use;
   private final Request request;
+  private final LockLine line;
 
   /** A request with one session. */
   private interface Request {
@@ -56,29 +58,35 @@ public final class ClusterLock implements LockSource<Acquisition> {
    */
   record Answer<V>(CompletableFuture<V> future, Function<V, Optional<? extends Hold>> hold) {}
 
-  private ClusterLock(Context context, String kind, String name, NameUse use, Request request) {
-    this(context, kind, List.of(Arguments.requireName(name)), use, request);
+  private ClusterLock(
+      Context context, String kind, String name, NameUse use, Request request, Share share) {
+    this(context, kind, List.of(Arguments.requireName(name)), use, request, share);
   }
 
   private ClusterLock(
-      Context context, String kind, List<String> names, NameUse use, Request request) {
+      Context context, String kind, List<String> names, NameUse use, Request request, Share share) {
     this.context = context;
     this.kind = kind;
     this.names = names;
     this.use = use;
     this.request = request;
+    this.line = new LockLine(context, kind, names, use, share);
   }
 
   public static ClusterLock mutex(Context context, String name) {
     Function<Session, Mutex> mutex = session -> new Mutex(session, name, context.instanceName());
-    return lock(context, name, request(mutex, Mutex::tryAcquire, Mutex::acquire, Mutex::acquire));
+    return lock(
+        context,
+        name,
+        request(mutex, Mutex::tryAcquire, Mutex::acquire, Mutex::acquire),
+        Share.Fixed.EXCLUSIVE);
   }
 
   /** The mutexes with these names, which are sorted and distinct. */
   public static ClusterLock several(Context context, List<String> names) {
     Function<Session, MultiLock> all = session -> new MultiLock(session, names);
     Request request = request(all, MultiLock::tryAcquire, MultiLock::acquire, MultiLock::acquire);
-    return new ClusterLock(context, "locks", names, NameUse.LOCK, request);
+    return new ClusterLock(context, "locks", names, NameUse.LOCK, request, Share.Fixed.EXCLUSIVE);
   }
 
   /** A mutex that the threads of this process hand to each other. */
@@ -93,11 +101,12 @@ public final class ClusterLock implements LockSource<Acquisition> {
     return lock(
         context,
         name,
-        request(shared, CohortMutex::tryAcquire, CohortMutex::acquire, CohortMutex::acquire));
+        request(shared, CohortMutex::tryAcquire, CohortMutex::acquire, CohortMutex::acquire),
+        Share.Fixed.COHORT);
   }
 
-  private static ClusterLock lock(Context context, String name, Request request) {
-    return new ClusterLock(context, "lock", name, NameUse.LOCK, request);
+  private static ClusterLock lock(Context context, String name, Request request, Share share) {
+    return new ClusterLock(context, "lock", name, NameUse.LOCK, request, share);
   }
 
   public static ClusterLock read(Context context, String name) {
@@ -108,7 +117,8 @@ public final class ClusterLock implements LockSource<Acquisition> {
             ReadWriteLock::tryAcquireRead,
             ReadWriteLock::acquireRead,
             ReadWriteLock::acquireRead);
-    return new ClusterLock(context, READ_LOCK, name, NameUse.READ_WRITE_LOCK, read);
+    return new ClusterLock(
+        context, READ_LOCK, name, NameUse.READ_WRITE_LOCK, read, Share.Fixed.READ);
   }
 
   public static ClusterLock write(Context context, String name) {
@@ -119,7 +129,8 @@ public final class ClusterLock implements LockSource<Acquisition> {
             ReadWriteLock::tryAcquireWrite,
             ReadWriteLock::acquireWrite,
             ReadWriteLock::acquireWrite);
-    return new ClusterLock(context, "write lock", name, NameUse.READ_WRITE_LOCK, write);
+    return new ClusterLock(
+        context, "write lock", name, NameUse.READ_WRITE_LOCK, write, Share.Fixed.EXCLUSIVE);
   }
 
   /** Takes {@code count} permits of a semaphore that has {@code permits}. */
@@ -131,7 +142,8 @@ public final class ClusterLock implements LockSource<Acquisition> {
         NameUse.SEMAPHORE,
         (session, timeout) ->
             new Answer<>(
-                new Semaphore(session, name, permits).tryAcquire(count, timeout), hold -> hold));
+                new Semaphore(session, name, permits).tryAcquire(count, timeout), hold -> hold),
+        new Share.Permits(permits, count));
   }
 
   private static <R, H extends Hold> Request request(
@@ -153,14 +165,17 @@ public final class ClusterLock implements LockSource<Acquisition> {
 
   @Override
   public Acquisition acquire(Deadline deadline) throws InterruptedException, TimeoutException {
-    return send(deadline::left, deadline.withAttempt(), Tracker.NONE, Acquisition::new)
+    return line.await(
+            deadline,
+            () -> send(deadline::left, deadline.withAttempt(), Tracker.NONE, Acquisition::new))
         .orElseThrow(TimeoutException::new);
   }
 
   @Override
   public Optional<Acquisition> tryAcquire(Deadline limit)
       throws InterruptedException, TimeoutException {
-    return send(() -> Duration.ZERO, limit, Tracker.NONE, Acquisition::new);
+    return line.attempt(
+        limit, () -> send(() -> Duration.ZERO, limit, Tracker.NONE, Acquisition::new));
   }
 
   /** As {@link #acquire}, for a hold that belongs to no thread. */
@@ -171,7 +186,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
     }
     Registration wait = beginWait();
     try (wait) {
-      return sendDetached(deadline::left, deadline.withAttempt())
+      return line.await(deadline, () -> sendDetached(deadline::left, deadline.withAttempt()))
           .orElseThrow(TimeoutException::new);
     }
   }
@@ -182,7 +197,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    return sendDetached(() -> Duration.ZERO, limit);
+    return line.attempt(limit, () -> sendDetached(() -> Duration.ZERO, limit));
   }
 
   private Optional<DetachedHold> sendDetached(Supplier<Duration> timeout, Deadline limit)

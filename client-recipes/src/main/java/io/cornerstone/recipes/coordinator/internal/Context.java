@@ -18,6 +18,7 @@ import io.cornerstone.recipes.internal.contention.StopMargin;
 import io.cornerstone.recipes.internal.layout.Identity;
 import io.cornerstone.recipes.internal.layout.JobKeys;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.internal.plumbing.CallerLines;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.shared.Describer;
 import io.cornerstone.recipes.internal.shared.SharedStates;
@@ -146,6 +147,10 @@ public record Context(
   public CallerTransactions transactions() {
     return SessionAccess.get()
         .attachment(sessions, CallerTransactions.class, CallerTransactions::new);
+  }
+
+  public CallerLines lines() {
+    return SessionAccess.get().attachment(sessions, CallerLines.class, CallerLines::new);
   }
 
   ThreadHabits habits() {

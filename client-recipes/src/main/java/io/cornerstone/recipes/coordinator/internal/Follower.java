@@ -2,7 +2,10 @@ package io.cornerstone.recipes.coordinator.internal;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.CallerLines.Place;
 import io.cornerstone.recipes.internal.shared.SharedStates;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -19,6 +22,9 @@ import java.util.function.Function;
 public final class Follower<V, T> {
   /** The weight of a copy in the limit of kept copies. The length of its name is added. */
   private static final int WEIGHT = 256;
+
+  /** So many equal lookups read at a time. Further ones share the copy of a later read. */
+  private static final int LOOKUPS_MAX = 8;
 
   private final Context context;
   private final LiveCopy.Source<V, T> source;
@@ -43,6 +49,21 @@ public final class Follower<V, T> {
    * @param kind names the recipe in the log, such as "service"
    */
   public static <V, T> Follower<V, T> open(
+      Context context, String kind, String name, Object key, LiveCopy.Source<V, T> source)
+      throws InterruptedException {
+    context.lifecycle().requireOpen();
+    try (Place<Follower<V, T>> place = context.lines().join(key, LOOKUPS_MAX)) {
+      Optional<Follower<V, T>> shared = Blocking.get(context.client(), place.outcome());
+      if (shared.isPresent()) {
+        return shared.get();
+      }
+      Follower<V, T> follower = read(context, kind, name, key, source);
+      place.share(follower);
+      return follower;
+    }
+  }
+
+  private static <V, T> Follower<V, T> read(
       Context context, String kind, String name, Object key, LiveCopy.Source<V, T> source)
       throws InterruptedException {
     context.lifecycle().requireOpen();

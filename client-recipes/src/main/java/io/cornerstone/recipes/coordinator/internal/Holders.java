@@ -13,6 +13,7 @@ import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.CallerLines.Place;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import java.time.Duration;
@@ -38,8 +39,24 @@ public final class Holders {
   /** The oldest key in one queue of a name. */
   private record Holder(String name, KeyValue kv) {}
 
-  /** Says what keeps a caller from a lock, as a part of a sentence. */
+  /**
+   * Says what keeps a caller from a lock, as a part of a sentence. Callers that time out together
+   * share the reads.
+   */
   static String describe(Context context, List<String> names, NameUse use)
+      throws InterruptedException {
+    try (Place<String> place = context.lines().join(List.of(Holders.class, names, use), 1)) {
+      Optional<String> shared = Blocking.get(context.client(), place.outcome());
+      if (shared.isPresent()) {
+        return shared.get();
+      }
+      String description = readDescription(context, names, use);
+      place.shareWithAll(description);
+      return description;
+    }
+  }
+
+  private static String readDescription(Context context, List<String> names, NameUse use)
       throws InterruptedException {
     if (context.sessions().current().isEmpty()) {
       return "there is no session with the cluster" + NoSession.cause(context.sessions());

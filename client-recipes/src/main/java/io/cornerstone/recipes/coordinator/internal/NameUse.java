@@ -1,7 +1,10 @@
 package io.cornerstone.recipes.coordinator.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.layout.Subject;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -56,6 +59,11 @@ public enum NameUse {
   NameUse(String title, @Nullable RecipeKind kind) {
     this.title = title;
     this.kind = kind;
+  }
+
+  /** Names a recipe of this use for the meters. It must be one that has keys under its name. */
+  Subject subject(String name) {
+    return new Subject(requireNonNull(kind), name);
   }
 
   /**

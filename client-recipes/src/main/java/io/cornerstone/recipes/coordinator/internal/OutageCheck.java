@@ -1,9 +1,12 @@
 package io.cornerstone.recipes.coordinator.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.internal.layout.JobKeys;
 import io.cornerstone.recipes.internal.plumbing.Failures;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Ends the waits for an unreachable cluster once the application shuts down. A web server waits for
@@ -31,6 +35,8 @@ final class OutageCheck {
 
   private final Client client;
   private final Set<Watch> watches = Collections.synchronizedSet(new LinkedHashSet<>());
+  private final AtomicReference<CompletableFuture<Boolean>> lastProbe =
+      new AtomicReference<>(ParkingFuture.completedFuture(false));
   private volatile boolean hasBegun;
   private volatile boolean isOutageKnown;
 
@@ -54,6 +60,30 @@ final class OutageCheck {
   }
 
   /** Returns the exception for a wait that this check has ended. */
+  /** Completes with whether there is an outage. All waits share the read that is under way. */
+  private CompletableFuture<Boolean> probe() {
+    CompletableFuture<Boolean> next = new ParkingFuture<>();
+    CompletableFuture<Boolean> current =
+        requireNonNull(lastProbe.updateAndGet(last -> last.isDone() ? next : last));
+    if (current.equals(next)) {
+      var unused =
+          client
+              .kv()
+              .withTimeout(readTimeout())
+              .get(JobKeys.ROOT) // Any key; a denial is an answer too.
+              .whenComplete(
+                  (answer, failure) -> {
+                    boolean isOutage =
+                        failure != null
+                            && Failures.unwrap(failure) instanceof EtcdException e
+                            && e.isTransient();
+                    isOutageKnown = isOutage;
+                    next.complete(isOutage);
+                  });
+    }
+    return current;
+  }
+
   IllegalStateException failure() {
     return new IllegalStateException(
         "the application is shutting down, and the cluster has not answered for "
@@ -91,17 +121,9 @@ final class OutageCheck {
         return;
       }
       var unused =
-          client
-              .kv()
-              .withTimeout(readTimeout())
-              .get(JobKeys.ROOT) // Any key; a denial is an answer too.
-              .whenComplete(
-                  (answer, failure) -> {
-                    boolean isOutage =
-                        failure != null
-                            && Failures.unwrap(failure) instanceof EtcdException e
-                            && e.isTransient();
-                    isOutageKnown = isOutage;
+          probe()
+              .thenAccept(
+                  isOutage -> {
                     if (isOutage) {
                       hasFoundOutage = true;
                       awaited.cancel(true);

@@ -14,6 +14,7 @@ import io.cornerstone.recipes.PartitionHold.Conversion;
 import io.cornerstone.recipes.coordinator.internal.partitions.Generations.Generation;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
+import io.cornerstone.recipes.internal.plumbing.FairGate;
 import java.util.Optional;
 
 /** The checkpoint of a partition, as its owner has read or written it last. Thread-safe. */
@@ -24,6 +25,10 @@ public final class Checkpoint {
   private final Client client;
   private final CountChange countChange;
   private final Bytes key;
+
+  /** Admits one thread at a time, since each write would make all the others start again. */
+  private final FairGate writers = new FairGate(1);
+
   private volatile Version known;
 
   /** This is true if there were checkpoints for another count when the partition was claimed. */
@@ -115,6 +120,15 @@ public final class Checkpoint {
   public void save(OwnedPartition hold, Bytes value) {
     LastingData.of(client).noteUse("the checkpoints of", store.name());
     requireSmall(value);
+    boolean unused = Blocking.getUninterruptibly(client, writers.enter());
+    try {
+      write(hold, value);
+    } finally {
+      writers.leave();
+    }
+  }
+
+  private void write(OwnedPartition hold, Bytes value) {
     Deadline deadline = Deadline.ofCall(client);
     do {
       // The condition keeps a delayed duplicate of this put from overwriting a later value.
