@@ -131,8 +131,8 @@ public final class CoordinatorOptions {
    * Thread.ofVirtual().factory()}. Each piece of work gets a new thread, which the coordinator
    * names after it. By default, the coordinator reuses daemon threads of its own.
    *
-   * <p>If the threads are virtual, the listeners of leaders and partitions still run on those daemon
-   * threads, so that {@code onRevoked} never waits for a carrier.
+   * <p>If the threads are virtual, the listeners of leaders and partitions still run on those
+   * daemon threads, so that {@code onRevoked} never waits for a carrier.
    *
    * <p>Work has the context class loader of the thread that called {@code onItem}, {@code lead},
    * {@code runEvery} or {@code partitions}. A scheduled job has that of the thread that created the
