@@ -103,8 +103,8 @@ final class FounderCheck {
           "the log is empty and the cluster has served, so the member waits until all others have"
               + " answered. Start the silent ones, or remove those that are gone with"
               + " \"cornerstone ctl member remove\". If the others have lost their majority for"
-              + " good, start one of them with --force-new-cluster or"
-              + " ClusterConfig.withForcesNewCluster: name={} silent={}",
+              + " good, stop all members, and start the one with the newest data with"
+              + " --force-new-cluster or ClusterConfig.withForcesNewCluster: name={} silent={}",
           options.name(),
           silent);
     } else {

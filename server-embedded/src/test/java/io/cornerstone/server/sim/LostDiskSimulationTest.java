@@ -139,6 +139,7 @@ class LostDiskSimulationTest {
             line ->
                 assertThat(line)
                     .contains(Long.toHexString(absent.id()), "member remove", "force-new-cluster")
+                    .contains("stop all members") // This one would prevent the forced start.
                     .doesNotContain(Long.toHexString(present.id())));
   }
 
