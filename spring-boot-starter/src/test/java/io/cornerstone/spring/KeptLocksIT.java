@@ -182,6 +182,23 @@ class KeptLocksIT {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void aDeletionThatNoWatchHasReportedYetRollsBack(Kind kind) throws Exception {
+    Client operator = APP.other().client();
+    Code code =
+        () -> {
+          book();
+          kind.of(own).run(WAIT, hold -> operator.kv().delete(hold.key()).join());
+        };
+
+    for (int i = 0; i < 5; i++) { // The watch can win a single race.
+      assertThatThrownBy(() -> in.writing(code)).isInstanceOf(HoldLostException.class);
+      assertThat(cents()).isZero();
+      kind.awaitFree();
+    }
+  }
+
   @Test
   void aLossAfterTheCommitIsNotThrown() throws Exception {
     List<CoordinatedHold> holds = new ArrayList<>();

@@ -1,11 +1,18 @@
 package io.cornerstone.recipes.coordinator.internal;
 
 import com.google.common.collect.MapMaker;
+import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
+import io.cornerstone.client.txn.Op;
+import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.internal.text.Printable;
+import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.commit.LockScope;
+import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.thread.BlockingLock;
 import io.cornerstone.recipes.internal.thread.BlockingLock.KeptEntry;
 import io.cornerstone.recipes.session.internal.SessionAccess;
@@ -13,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
@@ -66,7 +74,7 @@ public final class KeptLocks {
       LockScope transaction) {
     if (run.hasEndedUnderHold() || run.isLost()) {
       Use use = new Use(acquisition, cluster.title(), run.isLost());
-      transaction.keep(use, () -> new InTransaction(use, keep(cluster, lock)));
+      transaction.keep(use, () -> new InTransaction(cluster.client(), use, keep(cluster, lock)));
     }
   }
 
@@ -75,10 +83,33 @@ public final class KeptLocks {
    */
   private record Use(Acquisition acquisition, String title, boolean wasLost) {}
 
-  private record InTransaction(Use use, Registration entry) implements LockScope.Kept {
+  private static final class InTransaction implements LockScope.Kept {
+    private final Client client;
+    private final Use use;
+    private final Registration entry;
+
+    /** A commit checks twice, and asks the cluster once. */
+    private boolean hasAsked;
+
+    private boolean isDeleted;
+
+    InTransaction(Client client, Use use, Registration entry) {
+      this.client = client;
+      this.use = use;
+      this.entry = entry;
+    }
+
+    private boolean isLost() {
+      return use.wasLost() || isDeleted || !use.acquisition().hold().isHeld();
+    }
+
     @Override
     public void requireHeld() {
-      if (use.wasLost() || !use.acquisition().hold().isHeld()) {
+      if (!hasAsked && !isLost()) {
+        hasAsked = true;
+        isDeleted = isDeleted(client, use.acquisition().hold());
+      }
+      if (isLost()) {
         throw new HoldLostException(
             "the transaction is rolled back, because its hold has ended: " + use.title());
       }
@@ -88,6 +119,19 @@ public final class KeptLocks {
     public void release() {
       entry.close();
     }
+  }
+
+  /**
+   * Finds a deletion that no watch has reported yet, as a release would. Without an answer, only
+   * the guaranteed time of the hold decides.
+   */
+  private static boolean isDeleted(Client client, Hold hold) {
+    // Without a read in it, a member that lags could answer the transaction by itself.
+    CompletableFuture<TxnResult> check =
+        client.txn().guardedBy(hold).then(Op.get(hold.key())).commit();
+    return Blocking.awaitCluster(check, Deadline.ofCall(client))
+        && !check.isCompletedExceptionally()
+        && !Waiting.join(check).succeeded();
   }
 
   /** Names the transaction of the calling thread, if it keeps one of the names of a lock. */
