@@ -1,5 +1,6 @@
 package io.cornerstone.spring;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +22,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Calls that record work as done are refused while a rollback could still undo that work. */
 class RefusedInTransactionIT {
@@ -123,6 +127,29 @@ class RefusedInTransactionIT {
           queue.take().ack().join();
         });
     assertThat(queue.counts().waiting()).isZero();
+  }
+
+  @Test
+  void aManagerThatIsNoBeanRefusesOnlyBeforeItsCommit() throws Exception {
+    var manager =
+        new DataSourceTransactionManager(
+            requireNonNull(APP.bean(JdbcTemplate.class).getDataSource()));
+    queue.put("a");
+    Delivery<String> item = queue.take();
+    Code finish =
+        () -> {
+          item.ack().join();
+          assertThat(own.once(newName(), hold -> {})).isTrue();
+        };
+
+    new TransactionTemplate(manager)
+        .executeWithoutResult(
+            status -> {
+              assertRefused(finish, "after the transaction");
+              Transacting.onCommit(finish);
+            });
+
+    assertThat(item.isHeld()).isFalse();
   }
 
   @Test

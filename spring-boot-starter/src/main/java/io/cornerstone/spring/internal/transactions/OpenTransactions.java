@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /**
  * Tells whether a thread's transaction is open: actual, writable and not committing yet.
@@ -42,7 +43,14 @@ public final class OpenTransactions {
         return each.isEnding;
       }
     }
-    return false;
+    return StackWalker.getInstance().walk(frames -> frames.anyMatch(OpenTransactions::followsEnd));
+  }
+
+  /** A manager that is no bean reports nothing, so only the stack shows the end. */
+  private static boolean followsEnd(StackWalker.StackFrame frame) {
+    return frame.getClassName().equals(TransactionSynchronizationUtils.class.getName())
+        && (frame.getMethodName().equals("invokeAfterCommit")
+            || frame.getMethodName().equals("invokeAfterCompletion"));
   }
 
   private static List<Begun> begun() {
