@@ -48,7 +48,7 @@ record ReconfigCheck(List<Member> members, long self, Connections connections, l
       throw new RefusedException(EtcdError.MEMBER_NOT_ENOUGH_STARTED);
     }
     requireStarted(started(left), left.size());
-    if (!connections.isConnected(id)) {
+    if (!connections.isConnected(id) || (removed != null && mayWait(removed))) {
       return; // It does not contribute to the current quorum.
     }
     if (connected() - 1 < quorum(voters().size() - 1)) {
@@ -71,8 +71,20 @@ record ReconfigCheck(List<Member> members, long self, Connections connections, l
   }
 
   private long connected() {
-    return connections.count(
-        voters().stream().map(Member::getID).toList(), HEALTHY_AFTER, nowNanos);
+    final List<Long> active =
+        voters().stream().filter(voter -> !mayWait(voter)).map(Member::getID).toList();
+    return connections.count(active, HEALTHY_AFTER, nowNanos);
+  }
+
+  /**
+   * Once the cluster has served, a founder that has not may wait for its {@link FounderAnswers}. It
+   * is connected then, but does not vote.
+   */
+  private boolean mayWait(Member member) {
+    return member.getID() != self
+        && !member.getName().isEmpty()
+        && member.getClientURLsCount() == 0
+        && members.stream().anyMatch(other -> other.getClientURLsCount() > 0);
   }
 
   private List<Member> voters() {

@@ -68,6 +68,18 @@ class ReconfigCheckTest {
   }
 
   @Test
+  void aFounderThatWaitsDoesNotCountForTheQuorum() {
+    started(1, 2, 3);
+    members.replaceAll(served -> served.toBuilder().addClientURLs("http://a:1").build());
+    member(4, "m4", false);
+    member(5, "m5", false);
+    connectFor(10, 2, 3, 4);
+    assertThat(refusal(() -> check().checkRemove(3))).contains("unhealthy");
+    assertThat(refusal(() -> check().checkRemove(4))).isEqualTo("ok");
+    assertThat(refusal(() -> check().checkRemove(5))).isEqualTo("ok");
+  }
+
+  @Test
   void theOnlyMemberStays() {
     started(1);
     assertThat(refusal(() -> check().checkRemove(1))).contains("not enough started members");
