@@ -57,7 +57,8 @@ public interface JobRun {
    * @throws HoldLostException if this run no longer has the job, if a timeout, a shutdown or an
    *     outage has interrupted it, or if the caller is inside {@code run} or {@code call} of a lock
    *     whose timeout or loss has interrupted it; nothing was written
-   * @throws IllegalStateException if this run is complete already
+   * @throws IllegalStateException if this run is complete already, or if the thread is in an open
+   *     Spring transaction, whose commit could still fail
    * @throws io.cornerstone.client.IndeterminateException if it is unknown whether the transaction
    *     ran
    */

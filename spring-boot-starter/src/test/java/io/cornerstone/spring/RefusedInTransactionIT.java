@@ -11,6 +11,7 @@ import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.JobRun;
+import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.spring.Transacting.Code;
 import java.time.Duration;
@@ -213,5 +214,22 @@ class RefusedInTransactionIT {
         });
 
     assertThat(job.status().orElseThrow().lastSuccess()).isPresent();
+  }
+
+  @Test
+  void aJobWithoutTheAnnotationRefusesToo() throws Exception {
+    BlockingQueue<Step<JobRun>> runs = new LinkedBlockingQueue<>();
+    try (var unused = own.schedule("plain", Schedule.onDemand(), run -> runs.remove().run(run))) {
+      CoordinatedJob job = own.job("plain");
+      Contexts.until(() -> job.status().isPresent());
+
+      runIn(
+          runs,
+          job::runNow,
+          run -> {
+            in.eachOpenTransaction(() -> assertRefused(run::complete, "after the transaction"));
+            in.writing(() -> Transacting.onCommit(run::complete));
+          });
+    }
   }
 }

@@ -1,17 +1,13 @@
 package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
-import io.cornerstone.client.txn.Op;
-import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.spring.ScheduledJob;
-import io.cornerstone.spring.internal.transactions.OpenTransactions;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -122,46 +118,9 @@ final class JobMethod implements BackgroundMethod {
   @Override
   public Supplier<Registration> bind(ConfigurableListableBeanFactory beans, String beanName) {
     BeanCall call = new BeanCall(beans, beanName, method);
-    JobRun.Work work = run -> call.invokeUnder(run.hold(), new Run(run));
+    JobRun.Work work = run -> call.invokeUnder(run.hold(), run);
     return () ->
         beans.getBean(Coordinator.class).schedule(name, schedule.orElseThrow(), options, work)
             ::close;
-  }
-
-  /** Refuses to record a success that a failed commit would make untrue. */
-  private record Run(JobRun run) implements JobRun {
-    @Override
-    public Instant scheduledAt() {
-      return run.scheduledAt();
-    }
-
-    @Override
-    public int attempt() {
-      return run.attempt();
-    }
-
-    @Override
-    public boolean isManual() {
-      return run.isManual();
-    }
-
-    @Override
-    public CoordinatedHold hold() {
-      return run.hold();
-    }
-
-    @Override
-    public void complete(Op... ops) throws InterruptedException {
-      if (GuardAdvisor.HAS_TRANSACTIONS && OpenTransactions.isOpen()) {
-        throw new IllegalStateException(
-            "complete() would record a success before the transaction has committed; call it after the transaction, or just return");
-      }
-      run.complete(ops);
-    }
-
-    @Override
-    public String toString() {
-      return run.toString();
-    }
   }
 }

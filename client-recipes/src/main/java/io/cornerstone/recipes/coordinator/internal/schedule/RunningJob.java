@@ -487,6 +487,10 @@ final class RunningJob implements JobRun {
 
   @Override
   public void complete(Op... ops) throws InterruptedException {
+    if (context.transactions().isOpen()) {
+      throw new IllegalStateException(
+          "complete() would record a success before the transaction has committed; call it after the transaction, or just return");
+    }
     if (isComplete) {
       throw new IllegalStateException(
           "this run of the job " + Printable.of(keys.name()) + " is complete already");
