@@ -86,7 +86,7 @@ public final class V2Api implements HttpExtension {
   }
 
   static EmbeddedServer start(ServerConfig config, Clock ttlClock) {
-    if (config.maintenance().historyKept().isZero() && config.maintenance().revisionsKept() == 0) {
+    if (!config.maintenance().compactsWhenFull()) {
       log.warn("v2 writes fill the store unless it is compacted: set --auto-compaction-retention");
     }
     ServerSeams seams =
