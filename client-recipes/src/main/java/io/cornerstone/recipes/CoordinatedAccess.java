@@ -170,7 +170,7 @@ public class CoordinatedAccess {
     requireNonNull(work, "work");
     Optional<Acquisition> acquisition;
     try {
-      acquisition = lock.tryAcquire(Deadline.ofCall(context.client()));
+      acquisition = lock.tryAcquire(Deadline.ofRequest(context.client()));
     } catch (TimeoutException e) {
       throw cluster.late(context.client().config().callTimeout(), Optional.empty());
     }
@@ -223,7 +223,7 @@ public class CoordinatedAccess {
       throws InterruptedException, TimeoutException {
     requireNoHoldTimeout("tryAcquire");
     try {
-      return cluster.tryAcquireDetached(Deadline.ofCall(context.client())).map(this::handOver);
+      return cluster.tryAcquireDetached(Deadline.ofRequest(context.client())).map(this::handOver);
     } catch (TimeoutException e) {
       throw cluster.late(context.client().config().callTimeout(), Optional.empty());
     }

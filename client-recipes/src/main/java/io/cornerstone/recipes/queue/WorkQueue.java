@@ -14,6 +14,7 @@ import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.internal.work.PutTracer;
@@ -349,7 +350,7 @@ public final class WorkQueue<T> implements AutoCloseable {
     beginUse();
     Duration timeout = client().config().callTimeout();
     CompletableFuture<Optional<Delivery<T>>> taken = takers.during(Takers::tryTake);
-    Timeouts.limit(client(), taken, timeout, () -> giveUp(taken, timeout));
+    Timeouts.limit(client(), taken, Deadline.ofRequest(client()), () -> giveUp(taken, timeout));
     return taken;
   }
 

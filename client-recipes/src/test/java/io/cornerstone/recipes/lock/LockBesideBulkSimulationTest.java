@@ -9,12 +9,38 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
 import io.cornerstone.testkit.simulation.Simulation;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests of sessions and locks do not wait behind a bulk of puts or gets. */
 class LockBesideBulkSimulationTest {
+  @Test
+  void triesOutlastTheCallTimeoutWhileTheClusterAnswers() {
+    Simulation.run(
+        1,
+        world -> {
+          SimulatedCluster cluster = world.cluster(1);
+          Client client = world.process("shop").connect(cluster);
+          Session session = world.await(Session.open(client));
+          var tries =
+              IntStream.range(0, 1_500)
+                  .mapToObj(i -> new Mutex(session, "orders/" + i).tryAcquire())
+                  .toList();
+          Duration before = world.elapsed();
+          while (!tries.stream().allMatch(CompletableFuture::isDone)) {
+            cluster.members().getFirst().stallDisk(Duration.ofMillis(1_500));
+            world.advance(Duration.ofMillis(1_501));
+          }
+
+          assertThat(tries).allMatch(one -> one.join().isPresent(), "has its lock");
+          assertThat(world.elapsed().minus(before)).isGreaterThan(client.config().callTimeout());
+        });
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aLockIsTakenAndItsLossIsNoticedDuringTheBulk(boolean isWriting) {

@@ -57,7 +57,7 @@ public record AsyncAccess(
 
   private AsyncWait newWait(@Nullable Duration timeout, @Nullable AsyncEntry outer) {
     Deadline deadline =
-        timeout == null ? Deadline.ofCall(context.client()) : context.deadline(timeout);
+        timeout == null ? Deadline.ofRequest(context.client()) : context.deadline(timeout);
     context.lifecycle().requireAdmitted();
     context.waits().noteUse();
     return new AsyncWait(this, deadline, timeout == null, outer);

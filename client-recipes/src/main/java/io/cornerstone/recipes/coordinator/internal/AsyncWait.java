@@ -69,8 +69,7 @@ final class AsyncWait {
   }
 
   private void limit(CompletableFuture<?> step, Deadline end) {
-    Timeouts.limit(
-        client, step, end.left(), () -> step.completeExceptionally(new TimeoutException()));
+    Timeouts.limit(client, step, end, () -> step.completeExceptionally(new TimeoutException()));
   }
 
   private void awaitTurn(FairGate gate, Runnable onTurn) {

@@ -12,6 +12,7 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.contention.JointAcquirer.Part;
 import io.cornerstone.recipes.internal.layout.Subject;
 import io.cornerstone.recipes.internal.meters.Meters;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.session.Session;
@@ -140,8 +141,11 @@ final class Contender<T> {
   /** Starts to contend for a limited time; the result then fails with {@link TimeoutException}. */
   CompletableFuture<T> start(Duration timeout) {
     start();
-    Timeouts.limitWait(
-        client, result, timeout, blocked, () -> describeTimeout(timeout, this::fail));
+    Runnable late = () -> describeTimeout(timeout, this::fail);
+    if (whenBlocked != null) {
+      late = Timeouts.unlessExtended(client, result, Deadline.ofRequest(client), late);
+    }
+    Timeouts.limitWait(client, result, timeout, blocked, late);
     result.markOwnStages();
     return result;
   }

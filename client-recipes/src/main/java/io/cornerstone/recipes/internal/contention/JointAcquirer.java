@@ -7,6 +7,7 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.meters.Meters;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.session.SessionExpiredException;
@@ -115,8 +116,11 @@ public final class JointAcquirer implements Contention<Hold> {
 
     CompletableFuture<T> start(Duration timeout) {
       CompletableFuture<T> started = start();
-      Timeouts.limitWait(
-          client, result, timeout, blocked, () -> steps.execute(() -> giveUp(timeout)));
+      Runnable late = () -> steps.execute(() -> giveUp(timeout));
+      if (whenBlocked != null) {
+        late = Timeouts.unlessExtended(client, result, Deadline.ofRequest(client), late);
+      }
+      Timeouts.limitWait(client, result, timeout, blocked, late);
       return started;
     }
 

@@ -70,6 +70,26 @@ public final class Timeouts {
         });
   }
 
+  /** As the other {@code limit}, for a deadline that can move. */
+  public static void limit(
+      Client client, CompletableFuture<?> result, Deadline deadline, Runnable whenLate) {
+    limit(client, result, deadline.left(), unlessExtended(client, result, deadline, whenLate));
+  }
+
+  /**
+   * Returns the action of a timer that waits for the rest of the time if the deadline has moved.
+   */
+  public static Runnable unlessExtended(
+      Client client, CompletableFuture<?> result, Deadline deadline, Runnable whenLate) {
+    return () -> {
+      if (deadline.isExtended()) {
+        limit(client, result, deadline, whenLate);
+      } else {
+        whenLate.run();
+      }
+    };
+  }
+
   /** Completes a future with a value after a delay, even while all callbacks block. */
   public static <T> void complete(
       Client client, CompletableFuture<T> future, @Nullable T value, Duration delay) {

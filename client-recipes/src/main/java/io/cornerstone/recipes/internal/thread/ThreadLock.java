@@ -280,7 +280,7 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
   /** An interrupt must not cancel the request: its key would block the next attempt. */
   @Override
   public boolean tryLock() {
-    Deadline limit = Deadline.ofCall(source.client()).uninterruptible();
+    Deadline limit = Deadline.ofRequest(source.client()).uninterruptible();
     return Threads.uninterruptibly(() -> tryLock(limit, false));
   }
 
@@ -291,7 +291,7 @@ public final class ThreadLock<A> implements Lock, BlockingLock<A> {
     }
     return time > 0
         ? tryLock(Deadline.after(Duration.ofNanos(unit.toNanos(time)), source.client()), true)
-        : tryLock(Deadline.ofCall(source.client()), false);
+        : tryLock(Deadline.ofRequest(source.client()), false);
   }
 
   private boolean tryLock(Deadline limit, boolean waitsForOthers) throws InterruptedException {

@@ -129,7 +129,7 @@ public final class Checkpoint {
   }
 
   private void write(OwnedPartition hold, Bytes value) {
-    Deadline deadline = Deadline.ofCall(client);
+    Deadline deadline = Deadline.ofRequest(client);
     do {
       // The condition keeps a delayed duplicate of this put from overwriting a later value.
       Op put =

@@ -148,7 +148,7 @@ final class CountChange {
         keys.checkpointsWithOtherCount(count).forEach(range -> writes.add(Op.delete(range)));
       }
       Op step = Op.when(isUnchanged(source, revision)).then(writes);
-      TxnResult result = store.sendGuarded(hold, step, Deadline.ofCall(client));
+      TxnResult result = store.sendGuarded(hold, step, Deadline.ofRequest(client));
       if (!result.nested(0).succeeded()) {
         return;
       }

@@ -57,7 +57,7 @@ final class TimerUpdate {
     this.keys = keys;
     this.key = TimerKeys.requireKey(key);
     this.change = change;
-    this.deadline = Deadline.ofCall(client);
+    this.deadline = Deadline.ofRequest(client);
   }
 
   /** Completes with the state before the change. Cancelling it stops further requests. */
