@@ -14,6 +14,8 @@ public class CornerstoneIntegration implements BlockHoundIntegration {
     // The lock of the pool for callbacks.
     builder.allowBlockingCallsInside(
         "io.cornerstone.client.internal.env.CallbackPool", "submitWorker");
+    // The lock of the timers, at which a thread spins for a moment.
+    builder.allowBlockingCallsInside("io.cornerstone.internal.environment.QueuelessLock", "lock");
     // A random number of a server in the same JVM, such as that of the test kit.
     builder.allowBlockingCallsInside(
         "io.cornerstone.server.rpc.budget.MessageBatch$Secret", "<clinit>");
