@@ -110,6 +110,9 @@ final class IndexGuard implements RoomMaker.Host {
 
   @Override
   public Shortage shortage(long cost) {
+    if (!limits.fitsQuota(0, cost)) {
+      return Shortage.QUOTA;
+    }
     if (!isFull()) {
       // The quota only concerns the writes that come through this member, which have a cost.
       final long storeBytes = replica.stateMachine().engine().sizeBytes();

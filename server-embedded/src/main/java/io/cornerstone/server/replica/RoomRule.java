@@ -48,7 +48,7 @@ final class RoomRule {
   static Next next(Facts facts) {
     return switch (facts.shortage()) {
       case NONE -> new Proceed();
-      case LIVE_KEYS -> new GiveUp();
+      case LIVE_KEYS, QUOTA -> new GiveUp();
       // The index shrinks without a rewrite of the files, which takes long.
       case INDEX -> hasHistory(facts) && !facts.isCompacting() ? olderHalf(facts) : inOrder(facts);
       case FILES -> inOrder(facts);

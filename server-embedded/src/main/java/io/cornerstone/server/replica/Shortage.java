@@ -12,5 +12,8 @@ public enum Shortage {
   INDEX,
 
   /** The existing keys and leases alone fill the index, so no compaction can make room. */
-  LIVE_KEYS
+  LIVE_KEYS,
+
+  /** The write alone exceeds the quota, so no compaction can make room. */
+  QUOTA
 }

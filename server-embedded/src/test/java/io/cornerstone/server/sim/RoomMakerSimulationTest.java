@@ -62,18 +62,18 @@ class RoomMakerSimulationTest {
   void itGivesUpWhenNoHistoryIsLeft() {
     write(2);
 
-    assertThat(makeRoom(QUOTA)).isTrue();
+    assertThat(makeRoom(QUOTA - 1)).isTrue();
     lone.run(60_000);
 
     assertThat(lone.running().compactRevision()).isEqualTo(65);
-    assertThat(makeRoom(QUOTA)).isFalse();
+    assertThat(makeRoom(QUOTA - 1)).isFalse();
   }
 
   @Test
   void aWriteThatNeverFitsLeavesLaterHistory() {
     write(2);
 
-    assertThat(makeRoom(QUOTA)).isTrue();
+    assertThat(makeRoom(QUOTA - 1)).isTrue();
     for (int round = 0; round < 10; round++) {
       write(2);
     }
@@ -82,10 +82,20 @@ class RoomMakerSimulationTest {
   }
 
   @Test
+  void aWriteAsLargeAsTheQuotaTakesNoHistory() {
+    write(2);
+
+    assertThat(makeRoom(QUOTA)).isFalse();
+    lone.run(60_000);
+
+    assertThat(lone.running().compactRevision()).isEqualTo(-1);
+  }
+
+  @Test
   void keysThatWereWrittenOnceAreNoHistory() {
     write(64);
 
-    assertThat(makeRoom(QUOTA)).isFalse();
+    assertThat(makeRoom(QUOTA - 1)).isFalse();
     assertThat(lone.running().compactRevision()).isEqualTo(-1);
   }
 }
