@@ -1,5 +1,7 @@
 package io.cornerstone.internal.keys;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.CompactedException;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
@@ -58,7 +60,8 @@ public final class CopyLoad implements Registration {
 
   /** Starts a load, after any earlier one has ended. Has no effect after {@link #close}. */
   public void start() {
-    attempt(0);
+    GetOptions pages = GetOptions.DEFAULT.withLimit(pageKeysMax);
+    attempt(PacedRead.loading(keyspace.kv(), Environment.of(keyspace), range, pages, new Pages(0)));
   }
 
   @Override
@@ -70,11 +73,7 @@ public final class CopyLoad implements Registration {
     }
   }
 
-  private void attempt(int restarts) {
-    GetOptions pages = GetOptions.DEFAULT.withLimit(pageKeysMax);
-    PacedRead next =
-        PacedRead.loading(
-            keyspace.kv(), Environment.of(keyspace), range, pages, new Pages(restarts));
+  private void attempt(PacedRead next) {
     read = next;
     if (!isClosed) {
       next.start();
@@ -116,12 +115,14 @@ public final class CopyLoad implements Registration {
 
     @Override
     public void onFailed(Throwable cause) {
+      PacedRead ended = read;
       read = null;
       if (cause instanceof CompactedException
           || (cause instanceof EtcdException e && e.error().orElse(null) == EtcdError.FUTURE_REV)) {
         Environment environment = Environment.of(keyspace);
         int count = restarts + 1;
-        environment.after(PacedRead.pause(environment, count), () -> attempt(count));
+        PacedRead next = requireNonNull(ended).again(range, new Pages(count));
+        environment.after(PacedRead.pause(environment, count), () -> attempt(next));
       } else {
         listener.onFailed(cause);
       }

@@ -85,6 +85,7 @@ public final class PacedRead implements Registration {
       Environment environment,
       KeyRange range,
       GetOptions options,
+      PageSize size,
       boolean startsAtOnce,
       Reader reader) {
     this.kv = kv;
@@ -92,7 +93,7 @@ public final class PacedRead implements Registration {
     this.rest = range;
     this.options = options;
     this.startsAtOnce = startsAtOnce;
-    this.size = new PageSize((int) options.limit());
+    this.size = size;
     this.reader = reader;
   }
 
@@ -105,13 +106,23 @@ public final class PacedRead implements Registration {
    */
   public static PacedRead loading(
       Kv kv, Environment environment, KeyRange range, GetOptions options, Reader reader) {
-    return new PacedRead(kv, environment, range, options, true, reader);
+    PageSize size = new PageSize((int) options.limit());
+    return new PacedRead(kv, environment, range, options, size, true, reader);
   }
 
   /** As {@link #loading}, but each page waits for its turn. */
   static PacedRead comparing(
       Kv kv, Environment environment, KeyRange range, GetOptions options, Reader reader) {
-    return new PacedRead(kv, environment, range, options, false, reader);
+    PageSize size = new PageSize((int) options.limit());
+    return new PacedRead(kv, environment, range, options, size, false, reader);
+  }
+
+  /**
+   * A read at the current revision that replaces this one, which has ended. Its pages go on
+   * growing, since no compaction can end a read of one page. So each of them waits for its turn.
+   */
+  PacedRead again(KeyRange range, Reader next) {
+    return new PacedRead(kv, environment, range, options.withRevision(0), size, false, next);
   }
 
   /** The pause after a number of consecutive failures that have put no load on the network. */

@@ -213,6 +213,32 @@ class ReconnectionStormSimulationTest {
         });
   }
 
+  @Test
+  void aRecipeKeepsNoPageOfAHistoryThatWasLostDuringItsLoad() {
+    run(
+        scene -> {
+          scene.fill("copy/", 100, 1);
+          CompletableFuture<Void> current =
+              RangeFollower.await(
+                  scene.client(),
+                  KeyRange.prefix("copy/"),
+                  keys ->
+                      keys.values().stream().filter(kv -> kv.value().size() == 2).count() == 100);
+          scene.world.await("the second page", () -> scene.link.gets == 2);
+          scene.link.latency = Duration.ofHours(1);
+          scene.world.await("its timeout", () -> scene.link.timeouts == 2);
+          scene.world.advance(Duration.ofMillis(500));
+
+          scene.cluster.wipeAll();
+          scene.cluster.awaitReady();
+          scene.fill("copy/", 100, 2);
+          scene.link.latency = Duration.ZERO;
+          scene.world.advance(SETTLED);
+
+          assertThat(current).isCompleted();
+        });
+  }
+
   @ParameterizedTest
   @EnumSource
   void aLoadBeginsAgainIfItsRevisionIsCompacted(Kind kind) {
@@ -229,6 +255,28 @@ class ReconnectionStormSimulationTest {
 
           scene.world.await(load);
           assertThat(scene.link.bytes).as("the first page twice").isEqualTo(32 + 100);
+        });
+  }
+
+  /** No revision outlasts a round trip, so only a load of one page can end. */
+  @ParameterizedTest
+  @CsvSource({"CACHE,100,2", "CACHE,1000,3", "RECIPE,100,2", "RECIPE,1000,3"})
+  void aRangeThatFitsIntoAPageIsLoadedUnderConstantCompaction(Kind kind, int keys, int attempts) {
+    run(
+        scene -> {
+          scene.fill("copy/", keys, 100);
+          scene.link.latency = Duration.ofMillis(400);
+          Client admin = scene.cluster.newClient();
+          CompletableFuture<?> load = kind.open(scene.client());
+
+          for (int i = 0; i < 200 && !load.isDone(); i++) {
+            long revision = scene.world.await(admin.kv().put("other", "")).revision();
+            scene.world.await(admin.kv().compact(revision));
+            scene.world.advance(Duration.ofMillis(50));
+          }
+
+          assertThat(load).isCompleted();
+          assertThat(scene.link.gets).isBetween(2 * attempts - 1, 4 * attempts);
         });
   }
 
