@@ -37,6 +37,8 @@ class BurstIT {
   private final List<Coordinator> coordinators = new ArrayList<>();
   private final List<CoordinatedHold> holds = new ArrayList<>();
   private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+
+  @SuppressWarnings("NullAway.Init") // Each test starts it.
   private TestCluster cluster;
 
   private interface Step {
