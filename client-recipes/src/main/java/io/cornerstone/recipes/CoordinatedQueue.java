@@ -22,10 +22,13 @@ import io.cornerstone.recipes.queue.QueueCounts;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import io.cornerstone.recipes.queue.Worker;
+import io.cornerstone.recipes.queue.internal.QueueAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /**
  * A {@link WorkQueue} of a {@link Coordinator}. Each item is delivered until a handler succeeds.
@@ -188,7 +191,7 @@ public final class CoordinatedQueue<T> {
    */
   public Delivery<T> take() throws InterruptedException {
     context.lifecycle().requireAdmitted();
-    return context.waits().await(consumer.during(WorkQueue::take));
+    return context.waits().await(takeTogether(WorkQueue::take));
   }
 
   /**
@@ -205,11 +208,16 @@ public final class CoordinatedQueue<T> {
           context
               .waits()
               .await(
-                  consumer.during(shared -> shared.take(timeout)),
-                  Deadline.never(context.client())));
+                  takeTogether(shared -> shared.take(timeout)), Deadline.never(context.client())));
     } catch (TimeoutException e) {
       return Optional.empty();
     }
+  }
+
+  /** Takes through the shared consumer. Closing the {@link #async} object ends the wait. */
+  private CompletableFuture<Delivery<T>> takeTogether(
+      Function<WorkQueue<T>, CompletableFuture<Delivery<T>>> take) {
+    return QueueAccess.get().whileOpen(queue, () -> consumer.during(take));
   }
 
   /**

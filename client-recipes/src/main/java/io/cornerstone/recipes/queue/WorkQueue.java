@@ -15,6 +15,7 @@ import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
+import io.cornerstone.recipes.internal.plumbing.Listeners;
 import io.cornerstone.recipes.internal.plumbing.Timeouts;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.internal.work.PutTracer;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +90,16 @@ public final class WorkQueue<T> implements AutoCloseable {
           public <V> CompletableFuture<Delivery<V>> take(WorkQueue<V> queue, WorkerTakes takes) {
             return queue.takeFor(takes);
           }
+
+          @Override
+          public <R> CompletableFuture<R> whileOpen(
+              WorkQueue<?> queue, Supplier<CompletableFuture<R>> take) {
+            queue.requireOpen();
+            CompletableFuture<R> taken = take.get();
+            Registration listener = queue.closing.add(closed -> taken.cancel(false));
+            var unused = taken.whenComplete((value, failure) -> listener.close());
+            return taken;
+          }
         });
   }
 
@@ -99,6 +111,7 @@ public final class WorkQueue<T> implements AutoCloseable {
   private final SharedStates.Handle<Takers<T>> takers;
   private final SharedStates.Handle<ItemCounts> counts;
   private final SharedStates.Handle<DepthSampler> sampler;
+  private final Listeners<Boolean> closing = new Listeners<>(Runnable::run);
   private volatile boolean isClosed;
 
   /** Creates a queue object with {@link QueueOptions#DEFAULT}. Sends no request. */
@@ -256,10 +269,14 @@ public final class WorkQueue<T> implements AutoCloseable {
     return new Cancellation(sessions.client(), spec.layout(), itemId).run();
   }
 
-  private void beginUse() {
+  private void requireOpen() {
     if (isClosed()) {
       throw new IllegalStateException("the queue is closed");
     }
+  }
+
+  private void beginUse() {
+    requireOpen();
     if (client().recipeObserver().isPresent()) {
       sampler.get().used(this);
     }
@@ -404,6 +421,7 @@ public final class WorkQueue<T> implements AutoCloseable {
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
     isClosed = true;
+    closing.notifyListeners(true);
     return ParkingFuture.allOf(producer.close(), takers.close(), counts.close());
   }
 

@@ -7,6 +7,7 @@ import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
+import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.PartitionHold;
 import io.cornerstone.recipes.Schedule;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -291,6 +293,30 @@ class CrowdCostTest {
 
           assertThat(crowd.outcomes()).hasOnlyElementsOfType(String.class).doesNotHaveDuplicates();
           assertThat(crowd.requests()).isBetween(2L, size + 10L);
+        });
+  }
+
+  @Test
+  void closingTheAsynchronousQueueEndsTheTakesOfItsLookupOnly() {
+    run(
+        scene -> {
+          CoordinatedQueue<String> closed = scene.anna.coordinator.queue("q", Codec.UTF8);
+          Call take = (all, i) -> i == 0 ? closed.take() : closed.poll(HOUR);
+          Crowd ended = Crowd.start(scene, 2, take);
+          scene.pass(1);
+          Crowd other =
+              Crowd.start(scene, 1, (all, i) -> all.queue("q", Codec.UTF8).take().payload());
+          scene.pass(1);
+
+          closed.async().close();
+          scene.pass(1);
+
+          assertThat(ended.calls()).allMatch(CompletableFuture::isDone);
+          assertThat(ended.outcomes()).hasOnlyElementsOfType(CancellationException.class);
+          assertThat(Crowd.start(scene, 2, take).outcomes())
+              .allMatch(e -> e.toString().endsWith("IllegalStateException: the queue is closed"));
+          scene.bert.coordinator.queue("q", Codec.UTF8).put("item");
+          assertThat(other.outcomes()).containsExactly("item");
         });
   }
 

@@ -11,6 +11,7 @@ import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
 import java.lang.invoke.MethodHandles;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,4 +46,12 @@ public abstract class QueueAccess {
 
   /** As {@link WorkQueue#take()}, by the rules of a worker. */
   public abstract <T> CompletableFuture<Delivery<T>> take(WorkQueue<T> queue, WorkerTakes takes);
+
+  /**
+   * Starts a take of another queue object, and cancels it when this one is closed.
+   *
+   * @throws IllegalStateException if the queue object is closed
+   */
+  public abstract <R> CompletableFuture<R> whileOpen(
+      WorkQueue<?> queue, Supplier<CompletableFuture<R>> take);
 }
