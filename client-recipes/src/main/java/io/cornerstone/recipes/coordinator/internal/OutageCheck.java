@@ -59,7 +59,6 @@ final class OutageCheck {
     return watch;
   }
 
-  /** Returns the exception for a wait that this check has ended. */
   /** Completes with whether there is an outage. All waits share the read that is under way. */
   private CompletableFuture<Boolean> probe() {
     CompletableFuture<Boolean> next = new ParkingFuture<>();
@@ -84,6 +83,7 @@ final class OutageCheck {
     return current;
   }
 
+  /** Returns the exception for a wait that this check has ended. */
   IllegalStateException failure() {
     return new IllegalStateException(
         "the application is shutting down, and the cluster has not answered for "
