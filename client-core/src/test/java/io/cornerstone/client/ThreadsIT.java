@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Timeout;
 /** The threads of a client, and its use on virtual threads. */
 @Timeout(60)
 class ThreadsIT {
-  private static final int CALLS = 500;
+  /** As many as a client sends before it gets an answer. */
+  private static final int CALLS = 128;
 
   private final FakeWatchStore store = new FakeWatchStore();
   private final FakeEtcd server = new FakeEtcd(store);
