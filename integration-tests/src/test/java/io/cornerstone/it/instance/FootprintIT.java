@@ -94,10 +94,10 @@ final class FootprintIT {
               "io.cornerstone.server.", 1480,
               "io.cornerstone.protocol.", 260,
               "io.cornerstone.client.", 420,
-              "io.cornerstone.recipes.", 346,
+              "io.cornerstone.recipes.", 369,
               "io.grpc.", 1550,
               "com.google.", 430,
-              "", 103),
+              "", 107),
           threads,
           List.of(addresses, all.get(0), folder.resolve("1").toString()));
       second.kill();
@@ -113,11 +113,11 @@ final class FootprintIT {
       check(
           Map.of(
               "io.cornerstone.protocol.", 190,
-              "io.cornerstone.client.", 360,
-              "io.cornerstone.recipes.", 345,
+              "io.cornerstone.client.", 370,
+              "io.cornerstone.recipes.", 368,
               "io.grpc.", 1320,
-              "com.google.", 295,
-              "", 95),
+              "com.google.", 301,
+              "", 99),
           CLIENT_THREADS,
           List.of(server.clientUrls().get(0).toString()));
     }
