@@ -1,7 +1,6 @@
 package io.cornerstone.recipes.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
@@ -46,23 +45,22 @@ class ReleasedPausedTimersIT {
   }
 
   @Test
-  void theReleaseNeitherRunsNorChangesAPausedTimer(TestCluster cluster, Client client)
+  void theReleaseRunsAPausedTimerOnlyOnRequest(TestCluster cluster, Client client)
       throws Exception {
     try (Peer.Timers released = released(cluster, "paused");
         Coordinator current = Coordinator.of(client)) {
       CoordinatedTimers<String> timers = current.timers("paused", Codec.UTF8);
       released.set("held", Instant.now());
       assertThat(timers.pause("held")).isTrue();
-      assertThatThrownBy(() -> released.set("held", Instant.now()))
-          .isInstanceOf(IllegalStateException.class)
-          .hasMessageContaining("later release");
-
-      assertThat(timers.runNow("held")).isTrue();
       released.set("other", Instant.now());
       released.onDue(key -> runs.add("released " + key));
-      // The release has put the additional run off.
-      awaitCounts(client, "paused", new TimerCounts(0, 0, 1, 0, 1));
+      TimerCounts onlyPaused = new TimerCounts(0, 0, 0, 0, 1);
+      awaitCounts(client, "paused", onlyPaused);
       assertThat(runs).containsExactly("released other");
+
+      assertThat(timers.runNow("held")).isTrue();
+      Eventually.holds(() -> runs.size() == 2);
+      awaitCounts(client, "paused", onlyPaused);
 
       assertThat(timers.resume("held")).isTrue();
       awaitCounts(client, "paused", new TimerCounts(0, 0, 0, 0, 0));
@@ -71,13 +69,13 @@ class ReleasedPausedTimersIT {
   }
 
   @Test
-  void aRunOfTheReleaseDuringWhichItsTimerIsPausedIsRepeatedAfterThePause(
-      TestCluster cluster, Client client) throws Exception {
+  void theReleaseKeepsAPauseThatBeginsDuringItsRun(TestCluster cluster, Client client)
+      throws Exception {
     CompletableFuture<Void> mayEnd = new CompletableFuture<>();
     try (Peer.Timers released = released(cluster, "running");
         Coordinator current = Coordinator.of(client)) {
       CoordinatedTimers<String> timers = current.timers("running", Codec.UTF8);
-      timers.set("k", Schedule.at(Instant.now()), "");
+      timers.set("k", Schedule.every(Duration.ofDays(30), Instant.now()), "");
       released.onDue(
           key -> {
             runs.add("released");
@@ -89,17 +87,13 @@ class ReleasedPausedTimersIT {
       } finally {
         mayEnd.complete(null);
       }
-      awaitCounts(client, "running", new TimerCounts(0, 0, 1, 0, 1));
+      awaitCounts(client, "running", new TimerCounts(0, 0, 0, 0, 1));
       released.close();
 
-      timers.runNow("k");
-      timers.onDue(1, timer -> runs.add("current"));
-      awaitCounts(client, "running", new TimerCounts(0, 0, 0, 0, 1));
-      assertThat(runs).containsExactly("released", "current");
-
       timers.resume("k");
-      awaitCounts(client, "running", new TimerCounts(0, 0, 0, 0, 0));
-      assertThat(runs).containsExactly("released", "current", "current");
+      awaitCounts(client, "running", new TimerCounts(0, 0, 1, 0, 0));
+      assertThat(runs).containsExactly("released");
+      assertThat(timers.get("k").orElseThrow().nextRun().orElseThrow()).isAfter(Instant.now());
     }
   }
 
