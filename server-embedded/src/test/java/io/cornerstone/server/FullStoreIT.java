@@ -187,7 +187,7 @@ class FullStoreIT {
   }
 
   /** Repeats the put after "too many requests", as a client does. Returns its revision. */
-  private static long put(ClientStub client, String key, String value) {
+  static long put(ClientStub client, String key, String value) {
     long[] revision = {0};
     Waits.until(
         "room for a put",

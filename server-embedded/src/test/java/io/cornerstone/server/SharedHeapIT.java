@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.client.lease.KeepAlive;
+import io.cornerstone.server.env.MemoryBudget;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,6 +42,11 @@ class SharedHeapIT {
   @Tag("long")
   void aMemberKeepsItsRoomForKeysWhenAnotherStarts() throws Exception {
     assertThat(run(SecondMember.class, "-Xmx64m")).contains("keys: 101");
+  }
+
+  @Test
+  void theHistoryOfAnotherServerRaisesNoAlarm() throws Exception {
+    assertThat(run(BesideHistory.class, "-Xmx64m")).contains("keys: 50");
   }
 
   private String run(Class<?> program, String heap) throws Exception {
@@ -167,6 +173,29 @@ class SharedHeapIT {
           first.client(0).put("k", "");
           System.out.println("keys: " + first.client(0).countHere("k"));
         }
+      }
+    }
+  }
+
+  /** The first server is idle, and its history takes nine tenths of what both may hold. */
+  static final class BesideHistory {
+    private static final String LONG_KEY = "k".repeat(100_000);
+
+    private BesideHistory() {}
+
+    public static void main(String[] arguments) {
+      final Path root = Path.of(arguments[0]);
+      final long fitting = MemoryBudget.ofHeap().indexBytes() / LONG_KEY.length();
+      try (Cluster first = Cluster.start(root.resolve("first"), 1, config -> config);
+          Cluster second = Cluster.start(root.resolve("second"), 1, config -> config)) {
+        for (int i = 0; i < fitting * 9 / 10; i++) {
+          first.client(0).put(LONG_KEY + i, "");
+          first.client(0).delete(LONG_KEY + i);
+        }
+        for (int i = 0; i < 50; i++) {
+          FullStoreIT.put(second.client(0), LONG_KEY + i, "");
+        }
+        System.out.println("keys: " + second.client(0).countHere("k"));
       }
     }
   }

@@ -2,8 +2,11 @@ package io.cornerstone.server.env;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory that one member may use. The key index and the clients take what they need, up to
@@ -49,6 +52,15 @@ public final class MemoryBudget {
 
   private final ClientMemory clients = new ClientMemory(this);
   private volatile LongSupplier indexUse = NO_INDEX;
+  private volatile @Nullable History history;
+
+  /** The part of a member's index that it can free for the others. Any thread. */
+  public interface History {
+    long historyBytes();
+
+    /** Completes with whether the index has room, or the member is making some. Never fails. */
+    CompletableFuture<Boolean> makeRoomForOthers();
+  }
 
   /**
    * @param settingBytes at least {@link #BYTES_MIN}, or 0 for the default: half of the maximum heap
@@ -78,6 +90,7 @@ public final class MemoryBudget {
 
   /** Idempotent. */
   public void leave() {
+    history = null;
     indexUse = NO_INDEX; // Needs no heap, unlike the rest.
     synchronized (MemoryBudget.class) {
       for (MemoryBudget member : group) {
@@ -107,6 +120,19 @@ public final class MemoryBudget {
   /** Makes the limits follow the size of the index. The budget then belongs to that member. */
   public void lendTo(LongSupplier indexBytes) {
     indexUse = indexBytes;
+  }
+
+  /** Lets the members that share this budget ask for room, until {@link #leave}. */
+  public void offer(History own) {
+    history = own;
+  }
+
+  /** The histories of the other members that share this budget. */
+  public List<History> otherHistories() {
+    return Arrays.stream(group)
+        .filter(member -> member != this)
+        .flatMap(member -> Stream.ofNullable(member.history))
+        .toList();
   }
 
   public long totalBytes() {

@@ -17,12 +17,13 @@ import io.cornerstone.server.replica.Shortage;
 import io.cornerstone.server.request.PendingRead;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /**
  * Measures the index of a member, and makes room when it grows beyond the budget. If nothing can,
  * it raises NOSPACE. The writes may come through other members, whose budgets can be larger.
  */
-final class IndexGuard implements RoomMaker.Host {
+final class IndexGuard implements RoomMaker.Host, MemoryBudget.History {
   /** The store indexes each 4 KiB of its files with 24 bytes. */
   private static final int FILE_BYTES_PER_HEAP_BYTE = 170;
 
@@ -37,6 +38,7 @@ final class IndexGuard implements RoomMaker.Host {
   private final RoomMaker room;
   private final AtomicBoolean isChecking = new AtomicBoolean();
   private volatile long blockIndexBytes;
+  private volatile long liveBytes; // What no compaction frees, as of the last entries.
   private long measuredIndex; // Apply thread only, like lastBytes.
   private long lastBytes;
 
@@ -49,6 +51,7 @@ final class IndexGuard implements RoomMaker.Host {
     this.room = apply.newRoomMaker(this);
     measureFiles();
     this.lastBytes = replica.applier().indexBytes();
+    this.liveBytes = lastBytes - replica.store().historyIndexBytes();
   }
 
   /** Logs what the budget allows, with a warning if the stored keys already exceed it. */
@@ -89,6 +92,7 @@ final class IndexGuard implements RoomMaker.Host {
     final long keyBytes = replica.applier().indexBytes();
     final boolean hasGrown = keyBytes > lastBytes;
     lastBytes = keyBytes;
+    liveBytes = keyBytes - replica.store().historyIndexBytes();
     if (replica.appliedIndex() - measuredIndex >= ENTRIES_PER_FILE_SIZE) {
       measuredIndex = replica.appliedIndex();
       measureFiles();
@@ -96,16 +100,51 @@ final class IndexGuard implements RoomMaker.Host {
     if (hasGrown && isFull() && !hasAlarm() && isChecking.compareAndSet(false, true)) {
       // A member that is catching up may not have applied the deletions that have made room.
       var unused =
-          reads
-              .read(true, PendingRead.Place.APPLY, this::needsAlarm)
-              .thenCompose(isNeeded -> isNeeded ? raise() : CompletableFuture.completedFuture(null))
+          makeRoom(0)
+              .thenCompose(
+                  isMakingRoom ->
+                      isMakingRoom || !isFull()
+                          ? CompletableFuture.completedFuture(null)
+                          : raise(memory.describeFullIndex(bytes())))
               .whenComplete((raised, failure) -> isChecking.set(false)); // Growth tries again.
     }
   }
 
   /** See {@link MemberApi#makeRoom}. Any thread. */
   CompletableFuture<Boolean> makeRoom(long cost) {
-    return reads.read(true, PendingRead.Place.APPLY, () -> room.makeRoom(cost));
+    return reads
+        .read(true, PendingRead.Place.APPLY, () -> makeSharedRoom(cost))
+        .thenCompose(Function.identity());
+  }
+
+  /**
+   * The members that share a budget are full together. All of them compact then, or one with little
+   * history would lose it again and again.
+   */
+  private CompletableFuture<Boolean> makeSharedRoom(long cost) {
+    final boolean wasFull = isFull();
+    CompletableFuture<Boolean> any = CompletableFuture.completedFuture(room.makeRoom(cost));
+    if (wasFull || isFull()) {
+      for (MemoryBudget.History other : memory.otherHistories()) {
+        final CompletableFuture<Boolean> answer = other.makeRoomForOthers();
+        any = any.thenCompose(is -> is ? CompletableFuture.completedFuture(true) : answer);
+      }
+    }
+    return any;
+  }
+
+  @Override
+  public CompletableFuture<Boolean> makeRoomForOthers() {
+    return reads
+        .read(true, PendingRead.Place.APPLY, () -> !hasAlarm() && room.makeRoom(0))
+        .exceptionally(_ -> historyBytes() > 0); // It can compact when it has a leader again.
+  }
+
+  @Override
+  public long historyBytes() {
+    return limits.compactsWhenFull() && !hasAlarm()
+        ? Math.max(0, replica.applier().indexBytes() - liveBytes)
+        : 0;
   }
 
   @Override
@@ -119,7 +158,9 @@ final class IndexGuard implements RoomMaker.Host {
       return cost == 0 || limits.fitsQuota(storeBytes, cost) ? Shortage.NONE : Shortage.FILES;
     }
     final long keyBytes = replica.applier().indexBytes();
-    if (keyBytes - replica.store().historyIndexBytes() >= memory.indexBytes()) {
+    final long othersHistory =
+        memory.otherHistories().stream().mapToLong(MemoryBudget.History::historyBytes).sum();
+    if (keyBytes - replica.store().historyIndexBytes() >= memory.indexBytes() + othersHistory) {
       return Shortage.LIVE_KEYS;
     }
     return keyBytes >= blockIndexBytes ? Shortage.INDEX : Shortage.FILES;
@@ -131,12 +172,15 @@ final class IndexGuard implements RoomMaker.Host {
     return member.propose(CommandKind.COMPACT, request, Identity.SERVER);
   }
 
-  private void measureFiles() {
-    blockIndexBytes = replica.stateMachine().engine().sizeBytes() / FILE_BYTES_PER_HEAP_BYTE;
+  @Override
+  public void gaveUp(long cost, long storeBytes) {
+    if (cost > 0 && !limits.fitsQuota(storeBytes, cost)) {
+      var unused = raise(limits.describeFullStore(storeBytes)); // If it fails, a write tries again.
+    }
   }
 
-  private boolean needsAlarm() {
-    return !hasAlarm() && !room.makeRoom(0);
+  private void measureFiles() {
+    blockIndexBytes = replica.stateMachine().engine().sizeBytes() / FILE_BYTES_PER_HEAP_BYTE;
   }
 
   private boolean isFull() {
@@ -147,8 +191,11 @@ final class IndexGuard implements RoomMaker.Host {
     return member.alarms().stream().map(AlarmMember::getAlarm).anyMatch(AlarmType.NOSPACE::equals);
   }
 
-  private CompletableFuture<Void> raise() {
-    log.warn("raising NOSPACE: {}", memory.describeFullIndex(bytes()));
+  private CompletableFuture<Void> raise(String reason) {
+    if (hasAlarm()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    log.warn("raising NOSPACE: {}", reason);
     final AlarmRequest request =
         AlarmRequest.newBuilder()
             .setAction(AlarmRequest.AlarmAction.ACTIVATE)

@@ -33,4 +33,11 @@ public record MemberLimits(
   public boolean fitsQuota(long storeBytes, long cost) {
     return quotaBytes <= 0 || storeBytes + cost < quotaBytes;
   }
+
+  /** Names the quota and the remedies, for a message. */
+  public String describeFullStore(long storeBytes) {
+    return ("a write does not fit into quota-backend-bytes=%s, of which the store takes %s;"
+            + " delete, compact and defragment, or raise the quota")
+        .formatted(quotaBytes, storeBytes);
+  }
 }

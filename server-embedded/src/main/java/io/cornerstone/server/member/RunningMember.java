@@ -159,6 +159,7 @@ public final class RunningMember implements MemberApi {
   /** Starts the member's work. */
   public void start() {
     options.limits().memory().lendTo(index::estimatedBytes);
+    options.limits().memory().offer(index);
     index.logBudget(options.name());
     parts.apply().afterEntries(index::applied);
     parts.start(

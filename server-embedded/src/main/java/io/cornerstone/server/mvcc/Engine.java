@@ -122,6 +122,9 @@ public interface Engine extends ChangeReader, AutoCloseable {
   /** Size of the live data in them, in bytes. */
   long liveBytes();
 
+  /** Grows with each write by what that adds to {@link #sizeBytes}. Writer thread only. */
+  long appendedBytes();
+
   /**
    * Syncs the last commit and closes the engine. Changes after that commit are dropped, as after a
    * crash, because only the caller knows the log position that they belong to.

@@ -54,6 +54,7 @@ public final class ApplyLoop {
   private final AtomicLong expiriesDone = new AtomicLong();
   private volatile boolean isReplacing;
   private volatile Runnable afterEntries = () -> {};
+  private volatile Runnable afterReplacement = () -> {};
   private boolean checkpointIsScheduled; // Apply thread only.
 
   /** Receives the changes of the configuration that were applied. */
@@ -198,6 +199,7 @@ public final class ApplyLoop {
           members.accept(replica.applier());
           waiters.applied(replica.appliedIndex());
           defragmentation.storeReplaced();
+          afterReplacement.run();
           compaction.begin();
           discard.accept(old);
           storeMeter.snapshotApplying(false);
@@ -216,7 +218,10 @@ public final class ApplyLoop {
 
   /** Creates the room maker of the member. Called once, before {@link #start}. */
   public RoomMaker newRoomMaker(RoomMaker.Host host) {
-    return new RoomMaker(executor, replica, compaction, defragmentation, options, host);
+    final RoomMaker room =
+        new RoomMaker(executor, replica, compaction, defragmentation, options, host);
+    afterReplacement = room::storeReplaced;
+    return room;
   }
 
   private void applyAll(List<Entry> entries, ConfigListener consensus) {

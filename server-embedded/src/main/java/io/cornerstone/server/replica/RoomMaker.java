@@ -6,6 +6,7 @@ import io.cornerstone.protocol.wire.AlarmMember;
 import io.cornerstone.protocol.wire.AlarmType;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.mvcc.Engine;
 import io.cornerstone.server.mvcc.MvccStore;
 import io.cornerstone.server.refusal.RefusedException;
 import java.util.concurrent.CompletableFuture;
@@ -28,16 +29,24 @@ public final class RoomMaker {
 
     /** Proposes a compaction. Completes when this member has applied it. */
     CompletableFuture<?> compact(long revision);
+
+    /**
+     * Nothing more can be done for a write. Later writes may have added new history, so its
+     * repetition would not find that out.
+     *
+     * @param storeBytes the size of the store when the write was refused, without the history
+     */
+    void gaveUp(long cost, long storeBytes);
   }
 
   /**
-   * The writes that wait for room.
+   * The largest write that waits for room, at its first refusal.
    *
-   * @param cost of the largest one
-   * @param revision at which the latest one was refused. Only older history is compacted for them,
-   *     or one that can never fit would take the history of all later writes
+   * @param revision only older history is compacted for it, or one that can never fit would take
+   *     the history of all later writes
+   * @param appendedBytes see {@link Engine#appendedBytes}
    */
-  private record Need(long cost, long revision) {}
+  private record Need(long cost, long revision, long appendedBytes) {}
 
   private final SerialExecutor executor;
   private final Replica replica;
@@ -71,13 +80,20 @@ public final class RoomMaker {
    * @return false if the write does not fit, and nothing can make room for it
    */
   public boolean makeRoom(long cost) {
-    final long revision = replica.store().currentRevision();
-    if (next(new Need(cost, revision)) instanceof RoomRule.GiveUp) {
+    final Need latest = new Need(cost, replica.store().currentRevision(), engine().appendedBytes());
+    if (next(latest) instanceof RoomRule.GiveUp) {
       return false;
     }
-    need = new Need(need == null ? cost : Math.max(cost, need.cost()), revision);
+    if (need == null || cost > need.cost()) {
+      need = latest;
+    }
     advance();
     return true;
+  }
+
+  /** A snapshot has replaced the store, so the next refused write begins anew. */
+  void storeReplaced() {
+    need = null;
   }
 
   private void advance() {
@@ -85,12 +101,23 @@ public final class RoomMaker {
       return;
     }
     switch (next(need)) {
-      case RoomRule.Proceed _, RoomRule.GiveUp _ -> need = null;
+      case RoomRule.Proceed _ -> need = null;
+      case RoomRule.GiveUp _ -> giveUp(need);
       case RoomRule.Hurry _ -> compaction.hurry();
       case RoomRule.Wait _ -> {}
       case RoomRule.Defragment _ -> defragmentation.beginNearLimit();
       case RoomRule.Compact(long revision) -> compact(revision);
     }
+  }
+
+  private void giveUp(Need unmet) {
+    need = null;
+    final long laterBytes = engine().appendedBytes() - unmet.appendedBytes();
+    host.gaveUp(unmet.cost(), engine().sizeBytes() - laterBytes);
+  }
+
+  private Engine engine() {
+    return replica.stateMachine().engine();
   }
 
   private RoomRule.Next next(Need wanted) {

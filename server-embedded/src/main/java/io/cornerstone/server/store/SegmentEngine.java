@@ -91,6 +91,7 @@ public final class SegmentEngine implements Engine {
 
   // Writer thread only.
   private SegmentWriter writer;
+  private long endedBytes; // Of the earlier writers.
   private @Nullable Revision lastRevision;
   private boolean hasMarks; // Dead revisions since the last commit.
 
@@ -195,6 +196,11 @@ public final class SegmentEngine implements Engine {
   @Override
   public long liveBytes() {
     return reads.segments().liveBytes();
+  }
+
+  @Override
+  public long appendedBytes() {
+    return endedBytes + writer.end();
   }
 
   /** {@inheritDoc} Any thread. */
@@ -323,6 +329,7 @@ public final class SegmentEngine implements Engine {
       reads.replace(reads.segments().withNext(next.segment()));
       long after = commit.number() + 1;
       last = new Commit(after, commit.applied(), next.segment(), next.end(), commit.number());
+      endedBytes += writer.end();
       writer = next;
     }
   }

@@ -292,6 +292,11 @@ public final class HeapEngine implements Engine {
   }
 
   @Override
+  public long appendedBytes() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
   public long liveBytes() {
     return changes.values().stream().mapToLong(HeapEngine::bytes).sum();
   }

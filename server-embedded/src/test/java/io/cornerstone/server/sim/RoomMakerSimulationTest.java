@@ -70,15 +70,31 @@ class RoomMakerSimulationTest {
   }
 
   @Test
-  void aWriteThatNeverFitsLeavesLaterHistory() {
+  void aWriteThatNeverFitsRaisesTheAlarmAmidSmallWrites() {
     write(2);
 
-    assertThat(makeRoom(QUOTA - 1)).isTrue();
-    for (int round = 0; round < 10; round++) {
-      write(2);
-    }
+    repeatAmidSmallWrites(QUOTA - VALUE.length());
 
+    assertThat(lone.running().alarms()).hasSize(1);
     assertThat(lone.running().compactRevision()).isBetween(65L, 3 * 65L);
+  }
+
+  @Test
+  void theHistoryOfLaterWritesRaisesNoAlarm() {
+    write(2);
+
+    repeatAmidSmallWrites(QUOTA - 5L * VALUE.length());
+
+    assertThat(lone.running().alarms()).isEmpty();
+    assertThat(lone.running().compactRevision()).isGreaterThan(3 * 65L);
+  }
+
+  private void repeatAmidSmallWrites(long cost) {
+    for (int i = 0; i < 300; i++) {
+      var unused = lone.running().makeRoom(cost);
+      var unusedFirst = lone.put("key0", VALUE);
+      var unusedSecond = lone.put("key1", VALUE);
+    }
   }
 
   @Test

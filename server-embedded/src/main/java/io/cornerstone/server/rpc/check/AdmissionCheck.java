@@ -149,7 +149,7 @@ public final class AdmissionCheck {
         "raising NOSPACE: {}",
         isIndexFull()
             ? member.limits().memory().describeFullIndex(member.indexBytes())
-            : Quota.describeFull(member));
+            : member.limits().describeFullStore(member.storeBytes()));
     AlarmRequest request =
         AlarmRequest.newBuilder()
             .setAction(AlarmRequest.AlarmAction.ACTIVATE)

@@ -22,13 +22,6 @@ public final class Quota {
     return member.limits().fitsQuota(member.storeBytes(), cost);
   }
 
-  /** Names the limit and the remedies, for a message. */
-  static String describeFull(MemberApi member) {
-    return ("a write does not fit into quota-backend-bytes=%s, of which the store takes %s;"
-            + " delete, compact and defragment, or raise the quota")
-        .formatted(member.limits().quotaBytes(), member.storeBytes());
-  }
-
   public static long cost(PutRequest put) {
     return PUT_OVERHEAD + put.getKey().size() + put.getValue().size();
   }
