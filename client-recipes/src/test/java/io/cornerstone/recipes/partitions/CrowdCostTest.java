@@ -102,6 +102,29 @@ class CrowdCostTest {
         });
   }
 
+  /** If each took the lock in turn, the last ones would exceed the call timeout. */
+  @ParameterizedTest
+  @EnumSource(names = {"LOCK", "LOCKS", "WRITE"})
+  void aTryThatSucceedsRefusesThoseBehindIt(Kind kind) {
+    run(
+        scene -> {
+          for (int size : SIZES) {
+            Crowd crowd =
+                Crowd.start(
+                    scene,
+                    size,
+                    (all, i) -> {
+                      Optional<CoordinatedHold> hold = kind.wanted.apply(all).tryAcquire();
+                      hold.ifPresent(CoordinatedHold::close);
+                      return hold.isPresent();
+                    });
+
+            assertThat(crowd.outcomes()).containsOnly(true, false);
+            assertThat(crowd.requests()).isBetween(2L, 20L);
+          }
+        });
+  }
+
   @Test
   void aTryGetsNoRefusalFromBeforeItsCall() {
     run(

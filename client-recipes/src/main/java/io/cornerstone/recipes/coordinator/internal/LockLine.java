@@ -70,9 +70,9 @@ final class LockLine {
         return Optional.empty();
       }
       Optional<T> acquired = call.send();
-      if (acquired.isEmpty()) {
-        refusals.share(true);
-      } else if (width > 1) {
+      if (acquired.isEmpty() || share == Share.Fixed.EXCLUSIVE) {
+        refusals.share(true); // Also if it is this caller that leaves no room.
+      } else {
         refusals.widen();
       }
       return acquired;
