@@ -65,13 +65,14 @@ groups:
           action: Give the member a faster disk, or one of its own.
 
       # A member frees compacted space by itself soon after three quarters of its quota.
+      # Without a retention, this alert precedes each pause in which a full member compacts.
       - alert: CornerstoneStoreNearlyFull
         expr: etcd_mvcc_db_total_size_in_bytes / etcd_server_quota_backend_bytes > 0.85
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its quota."
-          action: Turn compaction on and run `cornerstone ctl defrag`, or raise the quota.
+          action: Set `--auto-compaction-retention`, or shorten it, and run `cornerstone ctl defrag`. If the existing keys fill the store, delete some or raise the quota. A full member pauses writes while it compacts, or raises NOSPACE if it cannot.
 
       - alert: CornerstoneAlarm
         expr: max by (job, server_id, alarm_type) (etcd_debugging_server_alarms) > 0
