@@ -97,7 +97,7 @@ public final class SerialTasks implements Executor {
   }
 
   /** Logs whatever a task throws. Kotlin and Lombok throw checked exceptions from any lambda. */
-  private static void runLogged(Runnable task) {
+  public static void runLogged(Runnable task) {
     try {
       task.run();
     } catch (Throwable e) {

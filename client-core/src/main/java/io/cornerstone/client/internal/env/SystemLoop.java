@@ -129,25 +129,12 @@ final class SystemLoop implements Loop {
     } finally {
       lock.unlock();
     }
-    runLogged(task);
+    SerialTasks.runLogged(task);
     return 0;
   }
 
   private long elapsed() {
     return System.nanoTime() - origin;
-  }
-
-  /** Logs an exception of a task, so that it does not stop later tasks. */
-  private static void runLogged(Runnable task) {
-    try {
-      task.run();
-    } catch (Throwable e) {
-      try {
-        LOG.error("a task of the client loop failed", e);
-      } catch (Throwable again) {
-        // The later tasks matter more than the line.
-      }
-    }
   }
 
   @Override
