@@ -8,14 +8,12 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.coordinator.internal.Context;
 import io.cornerstone.recipes.coordinator.internal.timers.LastCreation;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerWorker;
 import io.cornerstone.recipes.internal.commit.CallerTransactions.Recipe;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
-import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
 import io.cornerstone.recipes.internal.plumbing.CallerLines.Place;
 import io.cornerstone.recipes.internal.shared.SharedStates;
 import io.cornerstone.recipes.queue.QueueOptions;
@@ -120,12 +118,7 @@ public final class CoordinatedTimers<T> {
     if (requireNonNull(schedule, "schedule").equals(Schedule.onDemand())) {
       throw new IllegalArgumentException("only a job can run on demand; a timer needs a time");
     }
-    if (schedule.isNeverDue()) {
-      throw new IllegalArgumentException(
-          Printable.of(
-              "the schedule %s is never due, since no date matches it; correct it, or call cancel to remove the timer"
-                  .formatted(ScheduleText.display(schedule.toString()))));
-    }
+    schedule.requireAnyTime("call cancel to remove the timer");
   }
 
   private Bytes encode(T payload) {

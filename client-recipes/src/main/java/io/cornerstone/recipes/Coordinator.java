@@ -180,7 +180,8 @@ public final class Coordinator implements AutoCloseable {
    * wait for the cluster.
    *
    * @throws IllegalStateException if this coordinator has a job with this name already
-   * @throws IllegalArgumentException for {@link Schedule#at}, which needs {@link #timers}
+   * @throws IllegalArgumentException for {@link Schedule#at}, which needs {@link #timers}, and for
+   *     a cron expression that no date matches, such as one for April 31
    */
   @CanIgnoreReturnValue
   public CoordinatedJob schedule(String name, Schedule schedule, JobRun.Work work) {
@@ -191,6 +192,9 @@ public final class Coordinator implements AutoCloseable {
   @CanIgnoreReturnValue
   public CoordinatedJob schedule(
       String name, Schedule schedule, JobOptions options, JobRun.Work work) {
+    if (!requireNonNull(schedule, "schedule").equals(Schedule.onDemand())) {
+      schedule.requireAnyTime("use Schedule.onDemand() for a job without due times");
+    }
     LastingData.of(client()).noteUse("the state of the job", name);
     return new CoordinatedJob(
         context, scheduler, name, scheduler.add(name, schedule, options, work));

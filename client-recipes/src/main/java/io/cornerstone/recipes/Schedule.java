@@ -3,6 +3,7 @@ package io.cornerstone.recipes;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.internal.layout.cron.Cron;
 import io.cornerstone.recipes.internal.layout.cron.QuartzSpelling;
 import io.cornerstone.recipes.internal.layout.schedule.ScheduleAccess;
@@ -206,9 +207,14 @@ public final class Schedule {
     return times.apply(after.isBefore(FIRST) ? FIRST : after).filter(due -> !due.isAfter(LAST));
   }
 
-  /** Whether the schedule has no time at all, not even in the past. */
-  boolean isNeverDue() {
-    return times.apply(FIRST.minusMillis(1)).isEmpty();
+  /** Throws if the schedule has no time at all, not even in the past. */
+  void requireAnyTime(String remedy) {
+    if (times.apply(FIRST.minusMillis(1)).isEmpty()) {
+      throw new IllegalArgumentException(
+          Printable.of(
+              "the schedule %s is never due, since no date matches it; correct it, or %s"
+                  .formatted(ScheduleText.display(text), remedy)));
+    }
   }
 
   /** Schedules are equal if their {@linkplain #toString texts} are. */

@@ -26,7 +26,6 @@ import org.springframework.context.SmartLifecycle;
 @Timeout(120)
 class WorkEndIT {
   private static final String VIRTUAL = "spring.threads.virtual.enabled=true";
-  private static final String NEVER = "0 0 30 2 *";
 
   /** Its work throws when the test says so, as if its pool of connections had closed. */
   static class Doomed {
@@ -43,7 +42,7 @@ class WorkEndIT {
       work();
     }
 
-    @ScheduledJob(value = "bills", cron = NEVER)
+    @ScheduledJob(value = "bills", onDemand = true)
     public void bill() throws InterruptedException {
       work();
     }

@@ -155,6 +155,11 @@ class WrongAnnotationsIT {
     public void run() {}
   }
 
+  static class JobForApril31 {
+    @ScheduledJob(value = "a", cron = "0 2 31 4 *")
+    public void run() {}
+  }
+
   static class JobWithWrongQuartzDay {
     @ScheduledJob(value = "a", quartz = "0 0 2 ? * 0")
     public void run() {}
@@ -279,6 +284,7 @@ class WrongAnnotationsIT {
         Arguments.of(NoParameter.class, "one parameter"),
         Arguments.of(JobWithoutTimes.class, "either cron or every"),
         Arguments.of(JobWithWrongHour.class, "hour"),
+        Arguments.of(JobForApril31.class, "to switch the job off"),
         Arguments.of(JobWithWrongQuartzDay.class, "from 1 to 7"),
         Arguments.of(JobWithWrongZone.class, "Europe/Berln"),
         Arguments.of(PeriodWithZone.class, "use cron"),

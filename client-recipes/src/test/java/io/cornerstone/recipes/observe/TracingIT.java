@@ -36,7 +36,6 @@ import io.opentelemetry.context.Scope;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -51,7 +50,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @WithCluster
 @Timeout(120)
 class TracingIT {
-  private static final Schedule NEVER = Schedule.cron("0 0 30 2 *", ZoneOffset.UTC);
+  private static final Schedule NEVER = Schedule.onDemand();
   private static final Duration MOMENT = Duration.ofMillis(10);
   private static final QueueOptions TWICE =
       QueueOptions.DEFAULT.withDeliveriesMax(2).withBackoff(MOMENT, MOMENT);

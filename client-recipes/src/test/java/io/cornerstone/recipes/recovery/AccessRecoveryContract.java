@@ -36,7 +36,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -262,7 +261,7 @@ abstract class AccessRecoveryContract {
         Coordinator operator = Coordinator.of(client);
         Coordinator application = Coordinator.of(root)) {
       CountDownLatch runs = new CountDownLatch(1);
-      Schedule never = Schedule.cron("0 0 30 2 *", ZoneOffset.UTC);
+      Schedule never = Schedule.onDemand();
       JobRun.Work work =
           run -> {
             runs.countDown();

@@ -156,7 +156,7 @@ class ReleasedWorkIT {
 
   @Test
   void anotherSpellingOfItsScheduleLeavesTheStateAsTheReleaseExpectsIt() throws Exception {
-    Schedule same = Schedule.cron("0 0 2 30 FEB ?", ZoneId.of("Etc/UTC"));
+    Schedule same = Schedule.quartz("0 0 2 1 FEB ? 2020", ZoneId.of("Etc/UTC"));
     CoordinatedJob job = operator.schedule("spelled", same, run -> {});
     await("spelled", view -> true);
     released.schedule("spelled", () -> "done");

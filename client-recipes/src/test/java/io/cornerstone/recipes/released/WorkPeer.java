@@ -29,7 +29,7 @@ public final class WorkPeer implements Peer.Work {
   public void schedule(String job, Callable<?> work) {
     JobOptions options = JobOptions.DEFAULT.withRetries(3, Duration.ZERO);
     coordinator.schedule(
-        job, Schedule.cron("0 2 30 2 *", ZoneOffset.UTC), options, run -> work.call());
+        job, Schedule.quartz("0 0 2 1 2 ? 2020", ZoneOffset.UTC), options, run -> work.call());
   }
 
   @Override

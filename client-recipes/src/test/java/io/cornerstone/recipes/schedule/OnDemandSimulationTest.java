@@ -12,7 +12,9 @@ import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +53,38 @@ class OnDemandSimulationTest {
           });
       assertThat(log.lines("never due")).isEmpty();
     }
+  }
+
+  @Test
+  void aScheduleThatNoDateMatchesIsRefusedAndTheOtherInstancesGoOn() {
+    Stage.run(
+        stage -> {
+          deploy(stage, "old", "01 12:00", NIGHTLY);
+          Coordinator next = stage.start("new", "01 12:00").coordinator();
+          for (Schedule never :
+              List.of(
+                  Stage.cron("0 2 31 4 *"), Schedule.quartz("0 0 2 29 2 ? 2031", ZoneOffset.UTC))) {
+            assertThatIllegalArgumentException()
+                .isThrownBy(() -> next.schedule(JOB, never, stage::note))
+                .withMessageContainingAll("is never due", "Schedule.onDemand()");
+          }
+          next.schedule("past", Schedule.quartz("0 0 2 1 1 ? 2020", ZoneOffset.UTC), stage::note);
+          stage.jumpTo("02 02:00");
+
+          assertThat(stage.runs).containsExactly("02 02:00 #1");
+        });
+  }
+
+  @Test
+  void aRequestFromAClockThatIsAheadRunsAtOnce() {
+    Stage.run(
+        stage -> {
+          deploy(stage, "a", "01 12:00", NIGHTLY);
+          stage.start("laptop", "01 12:05").coordinator().job(JOB).runNow();
+          stage.pass(5);
+
+          assertThat(stage.runs).containsExactly("01 12:00 #1");
+        });
   }
 
   @Test

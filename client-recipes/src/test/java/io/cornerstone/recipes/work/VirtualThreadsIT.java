@@ -12,7 +12,6 @@ import io.cornerstone.recipes.Schedule;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -120,7 +119,7 @@ class VirtualThreadsIT {
   @Test
   void aTimeoutReachesWorkThatKeepsAllCarriersBusy(Client client) throws Exception {
     int carriers = Math.min(TASKS, Runtime.getRuntime().availableProcessors());
-    Schedule never = Schedule.cron("0 0 30 2 *", ZoneOffset.UTC);
+    Schedule never = Schedule.onDemand();
     JobOptions options = JobOptions.DEFAULT.withTimeout(Duration.ofSeconds(1));
     AtomicInteger stopped = new AtomicInteger();
     try (Coordinator coordinator = open(client)) {

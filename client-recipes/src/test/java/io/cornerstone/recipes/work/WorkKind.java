@@ -19,7 +19,6 @@ import io.cornerstone.recipes.partitions.App;
 import io.cornerstone.recipes.queue.QueueOptions;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.Optional;
 
 /** Starts each kind of work in the same way, in a simulation or on real threads. */
@@ -39,7 +38,7 @@ enum WorkKind {
 
   static final String NAME = "work";
 
-  private static final Schedule NEVER = Schedule.cron("0 0 30 2 *", ZoneOffset.UTC);
+  private static final Schedule NEVER = Schedule.onDemand();
 
   /** The kind that an interceptor sees. */
   final String label;

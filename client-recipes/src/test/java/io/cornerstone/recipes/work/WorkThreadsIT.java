@@ -24,7 +24,6 @@ import java.net.SocketException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 @WithCluster
 @Timeout(120)
 class WorkThreadsIT {
-  private static final Schedule NEVER = Schedule.cron("0 0 30 2 *", ZoneOffset.UTC);
+  private static final Schedule NEVER = Schedule.onDemand();
   private static final JobOptions RETRY = JobOptions.DEFAULT.withRetries(1, Duration.ZERO);
 
   private static final class OwnThread extends Thread {

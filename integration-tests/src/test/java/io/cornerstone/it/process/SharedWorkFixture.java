@@ -12,7 +12,6 @@ import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.queue.WorkQueue;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.concurrent.CountDownLatch;
 
 /**
@@ -20,8 +19,8 @@ import java.util.concurrent.CountDownLatch;
  * last errors. It runs on the jar of a release, so it may use only the API of 0.3.0.
  */
 final class SharedWorkFixture {
-  /** Never due, so that the fixture reads the same on any day. */
-  static final Schedule NEVER = Schedule.cron("0 2 30 2 *", ZoneId.of("Europe/Berlin"));
+  /** Not due before 2069, so that the fixture reads the same on any day until then. */
+  private static final Schedule NEVER = Schedule.every(Duration.ofDays(36_500));
 
   static final int PARTITIONS = 2;
 

@@ -1,6 +1,5 @@
 package io.cornerstone.it.process;
 
-import static io.cornerstone.it.process.SharedWorkFixture.NEVER;
 import static io.cornerstone.it.process.SharedWorkFixture.PARTITIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -13,6 +12,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.JobStatus;
+import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.internal.layout.LimiterState;
 import io.cornerstone.recipes.internal.layout.Rate;
 import io.cornerstone.server.ClusterInstance;
@@ -60,7 +60,7 @@ class SharedWorkFixtureIT {
   @Test
   void jobsKeepTheirStatesAndHistories() throws Exception {
     JobStatus paused = coordinator.job("paused").status().orElseThrow();
-    assertThat(paused.schedule()).isEqualTo(NEVER.toString());
+    assertThat(paused.schedule()).isEqualTo("0 2 30 2 * (Europe/Berlin)");
     assertThat(paused.isPaused()).isTrue();
     assertThat(paused.lastSuccess()).isPresent();
     assertThat(paused.instances()).containsExactly("shop-1");
@@ -96,7 +96,8 @@ class SharedWorkFixtureIT {
   void workContinuesAfterTheOldSession() throws Exception {
     assertThat(coordinator.ownerOfPartition("tenants", 1)).contains("shop-1");
     BlockingQueue<String> work = new LinkedBlockingQueue<>();
-    coordinator.schedule("running", NEVER, run -> work.add("attempt " + run.attempt()));
+    coordinator.schedule(
+        "running", Schedule.onDemand(), run -> work.add("attempt " + run.attempt()));
     coordinator.partitions(
         "tenants",
         PARTITIONS,

@@ -8,6 +8,7 @@ import io.cornerstone.recipes.Schedule;
 import io.cornerstone.spring.ScheduledJob;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -80,8 +81,19 @@ final class JobMethod implements BackgroundMethod {
             text -> text.isBlank() ? ZoneId.systemDefault() : ZoneId.of(text.trim()));
     return Optional.of(
         quartz.isEmpty()
-            ? attributes.read(annotation.cron(), text -> Schedule.cron(text, zone))
-            : attributes.read(annotation.quartz(), text -> Schedule.quartz(text, zone)));
+            ? attributes.read(annotation.cron(), text -> withAnyTime(Schedule.cron(text, zone)))
+            : attributes.read(
+                annotation.quartz(), text -> withAnyTime(Schedule.quartz(text, zone))));
+  }
+
+  /** The coordinator would refuse it too, but later, and without the name of the method. */
+  private static Schedule withAnyTime(Schedule schedule) {
+    if (schedule.next(Instant.MIN).isEmpty()) {
+      throw new IllegalArgumentException(
+          "it is never due, since no date matches it; correct it, or write \"-\" to switch the job"
+              + " off, or set onDemand for a job without due times");
+    }
+    return schedule;
   }
 
   private static JobOptions optionsOf(ScheduledJob annotation, Attributes attributes) {
