@@ -199,7 +199,7 @@ public final class CoordinatedTimers<T> {
 
   /**
    * Adds one run to a timer, also to a paused one, and returns without waiting for it. The timer
-   * keeps its due time and its dead letter. The run is due now, by the clock of this instance, and
+   * keeps its due time and its dead letter. The run is due at once, whatever the clocks say, and
    * follows a run that is under way. It is retried like any other, and can become the dead letter.
    *
    * @return whether the timer exists

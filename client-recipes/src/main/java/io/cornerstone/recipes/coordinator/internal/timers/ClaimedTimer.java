@@ -165,7 +165,7 @@ final class ClaimedTimer {
       return List.of(); // Another client has deleted the state, and the timer was set again.
     }
     Next next = next(state, outcome);
-    return new TimerWrites(keys, key, state).storeAndDelay(next.state(), next.count());
+    return new TimerWrites(keys, key, state).storeAndEnqueue(next.state(), next.count());
   }
 
   private Next next(TimerState state, Function<TimerState, Next> outcome) {

@@ -47,7 +47,7 @@ import java.util.concurrent.CompletableFuture;
  *   <li>The timer was set again or cancelled, so the item is outdated.
  *   <li>The timer is paused, and the item is not for an additional run. The item is then removed.
  *   <li>The timer is not due by this clock, or this instance cannot read its schedule. The item is
- *       then delayed.
+ *       then delayed. An additional run is due by any clock.
  *   <li>A slow clock has taken the due time back. The worker restores it.
  *   <li>The last permitted attempt has not reported its end. The run becomes a dead letter.
  * </ul>
@@ -176,7 +176,8 @@ public final class TimerWorker {
         return timer.settle(Next::withNewItem);
       }
       Instant scheduledAt = claimed.runAt().orElseThrow();
-      if (scheduledAt.isAfter(claimedAt)) { // An instance whose clock is ahead has made it ready.
+      if (claimed.replay().isEmpty() && scheduledAt.isAfter(claimedAt)) {
+        // An instance whose clock is ahead has made it ready.
         return timer.settle(state -> again(claimed, state, item().countBefore()));
       }
       try {

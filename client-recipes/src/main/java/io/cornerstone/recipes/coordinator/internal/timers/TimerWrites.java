@@ -7,9 +7,11 @@ import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
 import io.cornerstone.recipes.internal.layout.timers.TimerState;
 import io.cornerstone.recipes.internal.layout.timers.TimerState.Item;
+import io.cornerstone.recipes.queue.internal.scan.ScanStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The operations that take one timer from a state to the next. Their transaction must check that
@@ -40,7 +42,7 @@ record TimerWrites(TimerKeys keys, String key, TimerState before) {
       return store(after);
     }
     TimerState next = after.withNewItem();
-    List<Op> replace = new ArrayList<>(storeAndDelay(next, DeliveryCount.reported(0)));
+    List<Op> replace = new ArrayList<>(storeAndEnqueue(next, DeliveryCount.reported(0)));
     Item old = before.item().orElse(null);
     if (old == null) {
       return replace;
@@ -52,11 +54,25 @@ record TimerWrites(TimerKeys keys, String key, TimerState before) {
     return List.of(new Op.Nested(List.of(mayBeRunning), store(after), replace));
   }
 
-  /** Returns the operations that store a state, and add its item, if any, as a delayed item. */
-  List<Op> storeAndDelay(TimerState after, DeliveryCount count) {
+  /** Returns the operations that store a state, and add its item, if any, to the queue. */
+  List<Op> storeAndEnqueue(TimerState after, DeliveryCount count) {
     List<Op> ops = new ArrayList<>(store(after));
-    after.item().ifPresent(item -> ops.add(Op.put(delayed(item), count.encode())));
+    Item item = after.item().orElse(null);
+    if (item != null) {
+      Bytes entry = beginsAdditionalRun(after, item) ? ready(item) : delayed(item);
+      ops.add(Op.put(entry, count.encode()));
+      ops.addAll(ScanStart.lower(keys.queue(), Stream.of(entry)));
+    }
     return ops;
+  }
+
+  /**
+   * The time of an additional run may come from a clock that is ahead, so its first item does not
+   * wait for that time. An item that keeps its id is delayed as usual, for example for a retry.
+   */
+  private boolean beginsAdditionalRun(TimerState after, Item item) {
+    return after.replay().isPresent()
+        && before.item().filter(old -> old.runMillis() == item.runMillis()).isEmpty();
   }
 
   private List<Op> store(TimerState after) {
