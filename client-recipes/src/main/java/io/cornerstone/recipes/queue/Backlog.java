@@ -153,7 +153,8 @@ final class Backlog {
    * Compares the counts, as the comment of the class explains. An item could also look free because
    * its delivery is too old to be among the recent ones. That cannot be if it was never delivered,
    * or has changed after {@link Cursor#since}: a claim writes the item and its delivery at one
-   * revision.
+   * revision. A shutdown later restores the count alone, but {@link #oldestDelivery} keeps the
+   * delivery of such an item among the recent ones, as it does for any other.
    */
   private boolean hidesNothing() {
     return cursor.isAtStart()

@@ -77,7 +77,7 @@ final class Cancellation {
   }
 
   private CompletableFuture<Boolean> deleteUnlessTaken(KeyValue ready) {
-    if (ready.value().equals(QueueKeys.NEVER_DELIVERED)) {
+    if (ready.version() == 1) { // Never claimed. The count cannot tell, since a shutdown resets it.
       return delete(ready);
     }
     Bytes name = Bytes.of(id);

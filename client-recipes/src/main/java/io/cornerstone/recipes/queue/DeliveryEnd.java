@@ -9,6 +9,7 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
+import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
@@ -16,6 +17,7 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.contention.OwnedKey;
 import io.cornerstone.recipes.internal.plumbing.Outcome;
+import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.queue.Settlement.Kind;
 import io.cornerstone.recipes.session.Session;
@@ -239,13 +241,23 @@ final class DeliveryEnd {
   CompletableFuture<?> undo(Supplier<CompletableFuture<Boolean>> stopWork) {
     isEnding = true;
     CompletableFuture<Boolean> workStopped = stopWork.get();
-    Bytes entry = spec.layout().ready(item.itemId());
-    Op uncount = Op.put(entry, item.countBefore().encode());
+    List<Op> ops = GiveBack.postponed(0).ops(spec.layout(), item);
     // After the end of the session, the count can be taken back until another worker acts on it.
-    Op late =
-        Op.when(Compare.modRevision(entry, Relation.EQUAL, item.fencingToken())).then(uncount);
-    List<Op> ops = List.of(Op.delete(item.key()), uncount);
+    Op late = restoreCount();
     return endUnlessEnded(next -> afterWork(workStopped, next, () -> settle(ops, next, late)));
+  }
+
+  /** Is no settlement: the key of the delivery stays, and any end can still follow. */
+  void uncount() {
+    Txn txn = item.client().txn().guardedBy(item).then(restoreCount());
+    var unused = Retry.outcome(item.client(), txn::commit, failure -> item.hasSessionEnded());
+  }
+
+  /** Restores the count of the item, unless that has changed since the claim. */
+  private Op restoreCount() {
+    Bytes entry = spec.layout().ready(item.itemId());
+    return Op.when(Compare.modRevision(entry, Relation.EQUAL, item.fencingToken()))
+        .then(Op.put(entry, item.countBefore().encode()));
   }
 
   CompletableFuture<?> forget() {

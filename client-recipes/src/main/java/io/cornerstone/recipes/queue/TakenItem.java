@@ -330,6 +330,11 @@ final class TakenItem<T> extends AbstractHold
   }
 
   @Override
+  public void uncount() {
+    end.uncount();
+  }
+
+  @Override
   public Registration beginRun() {
     run.put(runs.begin(spec.layout(), this));
     return run;

@@ -10,7 +10,8 @@ import java.util.function.LongPredicate;
  * <p>The value is the decimal number of deliveries, with one leading zero for each unreported
  * delivery. A claim adds a zero, and a worker that reports the end of its delivery removes all
  * zeros. So the zeros of an item that is not taken count the processes that have died with it. A
- * stored count without zeros has no unreported delivery.
+ * stored count without zeros has no unreported delivery. A shutdown restores the count from before
+ * the claim, while the item is still taken.
  *
  * @param unreported how many of the latest deliveries in a row have not reported their end; a
  *     delivery that is in progress is one of them

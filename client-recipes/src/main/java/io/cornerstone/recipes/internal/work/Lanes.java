@@ -189,6 +189,7 @@ public final class Lanes<I> {
 
   /** As {@link Tasks#start}, for the handler of an item. It runs in the context of the series. */
   public CompletableFuture<WorkEnd> startHandler(Tasks tasks, Handling handling, Task.Code code) {
+    handling.task().recordShutdownWith(handling.item()::uncount);
     Supplier<WorkEnd> run =
         () -> {
           try (Registration unused = WorkContext.current().with(series).enter()) {

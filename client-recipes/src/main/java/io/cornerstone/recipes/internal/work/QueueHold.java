@@ -37,6 +37,12 @@ public interface QueueHold extends Hold {
   CompletableFuture<?> undo();
 
   /**
+   * Takes the count of this delivery back, and keeps the item taken. So the item returns uncounted
+   * if the session ends first. Does not wait, and has no effect once the delivery has ended.
+   */
+  void uncount();
+
+  /**
    * Keeps the workers of this process from taking the item in a later session, until the result is
    * closed.
    */

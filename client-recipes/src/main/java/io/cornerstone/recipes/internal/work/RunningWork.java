@@ -145,7 +145,9 @@ public final class RunningWork {
   }
 
   public void interruptAll() {
-    all().stream().filter(activity -> !activity.isSpared).forEach(Activity::interrupt);
+    List<Activity> reached = all().stream().filter(activity -> !activity.isSpared).toList();
+    reached.forEach(Activity::interrupt);
+    reached.stream().filter(Activity::runsElsewhere).forEach(activity -> activity.onShutdown.run());
   }
 
   /** Waits for the work that {@link #interruptAll} has spared. */
@@ -196,6 +198,7 @@ public final class RunningWork {
     private final Execution execution;
 
     private volatile boolean isSpared;
+    private volatile Runnable onShutdown = () -> {};
 
     private Activity(String title, Execution execution) {
       this.execution = execution;
@@ -205,6 +208,11 @@ public final class RunningWork {
     /** Keeps the closing from interrupting this work, because its job is to stop other work. */
     void spare() {
       isSpared = true;
+    }
+
+    /** Sets a short action that runs if this work still runs after the interrupt of the closing. */
+    void onShutdown(Runnable action) {
+      onShutdown = action;
     }
 
     @Override

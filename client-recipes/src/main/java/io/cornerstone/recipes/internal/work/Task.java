@@ -62,6 +62,8 @@ public final class Task {
   private volatile boolean isStopped;
   private volatile boolean isRecipeClosing;
   private volatile boolean isComplete;
+  private volatile @Nullable Runnable shutdownRecord;
+  private volatile boolean isShutdownRecorded;
 
   /** Code of the user. */
   public interface Code {
@@ -119,6 +121,24 @@ public final class Task {
    */
   public void onRecipeClosing() {
     isRecipeClosing = true;
+  }
+
+  /**
+   * Sets a short action that stores that a shutdown has cut the work off. It runs right after that
+   * interrupt, because the process may exit before the work ends. It does not run for work that has
+   * ended by then, or that had exceeded its timeout or lost its hold.
+   */
+  public void recordShutdownWith(Runnable action) {
+    shutdownRecord = action;
+  }
+
+  private void recordShutdown() {
+    Runnable action = shutdownRecord;
+    Execution run = execution;
+    if (action != null && run != null && !run.has(Reason.TIMEOUT) && !run.has(Reason.HOLD_LOST)) {
+      isShutdownRecorded = true;
+      action.run();
+    }
   }
 
   /**
@@ -266,6 +286,7 @@ public final class Task {
     Activity begun = runner.work().begin(id.toString());
     try {
       activity = begun;
+      begun.onShutdown(this::recordShutdown);
       Registration entered = begun.enter();
       try (entered) {
         WorkEnd end = run.get();
@@ -376,7 +397,7 @@ public final class Task {
       }
       if (stops.has(Reason.TIMEOUT)) {
         return new WorkEnd.Failed(late != null ? late : requireNonNull(holdLoss), context, true);
-      } else if (holdLoss != null) {
+      } else if (holdLoss != null && !isShutdownRecorded) { // Closing then lets the session end.
         return new CutOff(Cause.HOLD_LOST, Optional.ofNullable(thrown), Optional.of(holdLoss));
       } else if (isCutOff()) {
         Cause cause = stops.isStopped() ? Cause.INTERRUPTED : Cause.THREW_AT_SHUTDOWN;

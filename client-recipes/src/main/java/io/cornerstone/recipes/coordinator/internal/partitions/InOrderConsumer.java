@@ -201,6 +201,7 @@ public final class InOrderConsumer<T> {
         context
             .runner()
             .task(WorkId.ofItem(name, item.itemId(), attempt), options.timeout(), attempts);
+    task.recordShutdownWith(((QueueHold) item)::uncount);
     WorkEnd end;
     try (Registration unused = hung.follow(task, (QueueHold) item, late -> false)) {
       end = task.runHere(() -> handler.handle(item.payload()));
