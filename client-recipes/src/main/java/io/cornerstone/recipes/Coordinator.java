@@ -208,8 +208,9 @@ public final class Coordinator implements AutoCloseable {
   /**
    * Runs a job once per period among all instances, on the leader of the election of this name. The
    * first run starts at once. Later runs start a period after the start of the previous one, and
-   * never overlap. No wall clock is used. A run that fails or is cut off is logged and not
-   * repeated; {@link #schedule} repeats it, and keeps a history.
+   * never overlap. No wall clock is used. If a shutdown cuts a run off, the next leader repeats it
+   * at once. A run that fails, or is lost with its process or session, is not repeated; {@link
+   * #schedule} can repeat it, and keeps a history.
    *
    * @param period positive, and the same for all instances
    */

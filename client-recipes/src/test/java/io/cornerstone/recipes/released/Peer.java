@@ -76,6 +76,9 @@ public interface Peer extends AutoCloseable {
     /** A job with retries that runs only on request. */
     void schedule(String job, Callable<?> work);
 
+    /** A periodic job that runs once a day. */
+    void runDaily(String job, Runnable work);
+
     /** Outcome, attempt and detail, newest first. */
     List<String> history(String job) throws InterruptedException;
 

@@ -33,6 +33,11 @@ public final class WorkPeer implements Peer.Work {
   }
 
   @Override
+  public void runDaily(String job, Runnable work) {
+    coordinator.runEvery(job, Duration.ofDays(1), hold -> work.run());
+  }
+
+  @Override
   public List<String> history(String name) throws InterruptedException {
     CoordinatedJob job = coordinator.job(name);
     return job.history().stream()

@@ -101,7 +101,7 @@ class JobLogSimulationTest {
   }
 
   @Test
-  void aPeriodicRunThatIsCutOffPointsToSchedule() {
+  void aPeriodicRunThatIsCutOffIsLogged() {
     for (int seconds : new int[] {2, 60}) {
       Stage.run(
           stage -> {
@@ -110,13 +110,13 @@ class JobLogSimulationTest {
                 .runEvery(JOB, Duration.ofDays(1), hold -> only.sleep(Duration.ofSeconds(seconds)));
             stage.terminate(only);
 
-            assertThat(log.lines("use Coordinator.schedule")).hasSize(seconds == 2 ? 0 : 1);
+            assertThat(log.lines("left to the next leader")).hasSize(seconds == 2 ? 0 : 1);
           });
     }
   }
 
   @Test
-  void soDoesOneThatLosesItsSession() {
+  void aPeriodicRunThatLosesItsSessionPointsToSchedule() {
     Stage.run(
         stage -> {
           Instance only = stage.start("a", "01 12:00");

@@ -354,7 +354,8 @@ class WorkEndSimulationTest {
           assertThat(runs).isEqualTo(isRepeated ? 2 : 1);
         }
         case ONCE -> assertThat(runs).isEqualTo(end == End.RETURNED ? 1 : 2);
-        case PERIODIC_JOB -> assertThat(runs).isEqualTo(1);
+        case PERIODIC_JOB ->
+            assertThat(runs).isEqualTo(end == End.CUT_OFF && !moment.losesSession() ? 2 : 1);
         case PARTITION_TASK, LEADER_TASK -> assertThat(runs).isGreaterThan(1);
         case LOCK, ASYNC_LOCK -> assertThat(runs).isEqualTo(2);
       }

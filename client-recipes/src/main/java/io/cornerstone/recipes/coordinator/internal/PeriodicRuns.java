@@ -1,5 +1,7 @@
 package io.cornerstone.recipes.coordinator.internal;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.kv.KeyValue;
@@ -12,14 +14,18 @@ import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
+import io.cornerstone.recipes.internal.context.Execution;
+import io.cornerstone.recipes.internal.context.Execution.Reason;
 import io.cornerstone.recipes.internal.layout.KeyParts;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Retry;
+import io.cornerstone.recipes.internal.work.Task;
 import io.cornerstone.recipes.internal.work.WorkEnd;
 import io.cornerstone.recipes.internal.work.WorkId;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +35,9 @@ import org.jspecify.annotations.Nullable;
  * <name>/due} to a lease that lasts for the period, so a successor learns the rest of the period
  * from the cluster. A new leader of the cluster restarts all leases. Therefore, during a long
  * period, the lease is replaced by one for the remaining time, and revoked.
+ *
+ * <p>If a run is cut off while this instance still leads, it revokes the lease before it resigns.
+ * The successor then finds no key, and repeats the run at once.
  */
 public final class PeriodicRuns implements LeaderWork.Code {
   private static final Log LOG = Log.of(PeriodicRuns.class);
@@ -87,11 +96,16 @@ public final class PeriodicRuns implements LeaderWork.Code {
 
   /** Returns whether the run has succeeded. If not, another instance may do better. */
   private boolean runJob(Hold leadership) {
-    WorkEnd end =
-        context
-            .runner()
-            .task(new WorkId(WorkId.Kind.PERIODIC_JOB, name, 1))
-            .runHere(() -> job.run(CoordinatedHold.of(client, leadership)));
+    Execution loop = requireNonNull(Execution.current());
+    LeaseId lease = requireNonNull(last).lease();
+    Task task = context.runner().task(new WorkId(WorkId.Kind.PERIODIC_JOB, name, 1));
+    task.recordShutdownWith(
+        () -> {
+          if (isRepeated(loop)) {
+            var unused = markDue(leadership, lease);
+          }
+        });
+    WorkEnd end = task.runHere(() -> job.run(CoordinatedHold.of(client, leadership)));
     if (end instanceof WorkEnd.Failed failed) {
       failed
           .context()
@@ -99,6 +113,12 @@ public final class PeriodicRuns implements LeaderWork.Code {
               () ->
                   LOG.error(
                       "the periodic job {} failed; this instance resigns", name, failed.failure()));
+    } else if (end instanceof WorkEnd.CutOff cutOff && isRepeated(loop)) {
+      LOG.warn(
+          "a run of the periodic job {} was cut off, and is left to the next leader",
+          name,
+          cutOff.fault().orElse(null));
+      Blocking.awaitEnd(client, markDue(leadership, lease));
     } else if (end instanceof WorkEnd.CutOff cutOff) {
       LOG.warn(
           "a run of the periodic job {} was cut off, and is not repeated before its next period;"
@@ -107,6 +127,21 @@ public final class PeriodicRuns implements LeaderWork.Code {
           cutOff.fault().orElse(null));
     }
     return end instanceof WorkEnd.Returned;
+  }
+
+  /**
+   * Whether a run that is cut off becomes due again. An interrupt that the application has sent is
+   * not enough: a job that always interrupts itself would run every second.
+   */
+  private boolean isRepeated(Execution loop) {
+    return !loop.has(Reason.HOLD_LOST)
+        && (loop.isStopped() || context.lifecycle().hasBegunClosing());
+  }
+
+  /** Needs no guard, since the mark of any later run has another lease. */
+  private CompletableFuture<?> markDue(Hold leadership, LeaseId lease) {
+    return Retry.outcome(
+        client, () -> client.leases().revoke(lease), failure -> !leadership.isHeld());
   }
 
   private Duration restOfPeriod() throws InterruptedException {
