@@ -70,8 +70,8 @@ public interface Client extends Keyspace, AutoCloseable {
    * Creates a client with this configuration.
    *
    * @throws IllegalArgumentException if the TLS files cannot be used, {@linkplain
-   *     ClientConfig#withTls no endpoint uses them}, or an endpoint is a Unix socket on a platform
-   *     without support for them
+   *     ClientConfig#withTls an endpoint does not use them}, or an endpoint is a Unix socket on a
+   *     platform without support for them
    * @throws IllegalStateException if the application's gRPC or protobuf jars cannot work; the
    *     message names their versions and the fix
    */

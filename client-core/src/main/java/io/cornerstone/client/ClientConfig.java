@@ -359,9 +359,9 @@ public final class ClientConfig {
   /**
    * Sets the files for TLS connections. With a CA, a certificate, a server name or a secret,
    * endpoints without a scheme and {@code srv} endpoints always use TLS. {@code http} and {@code
-   * dns} endpoints never do. If no endpoint uses TLS, {@link Client#connect(ClientConfig)} throws,
-   * unless all are loopback or Unix sockets. Loopback is {@code localhost}, or an address such as
-   * {@code 127.0.0.1} or {@code [::1]}.
+   * dns} endpoints never do. {@link Client#connect(ClientConfig)} throws if there is such an
+   * endpoint, unless it is loopback. Loopback is {@code localhost}, or an address such as {@code
+   * 127.0.0.1} or {@code [::1]}.
    */
   public ClientConfig withTls(TlsFiles tls) {
     ConfigDraft draft = draft();

@@ -95,7 +95,7 @@ class PlainEndpointsIT {
         "https://REMOTE",
         "dns+https://DNS/a.test:PORT",
         "srv://DNS/a.test",
-        "http://REMOTE,https://REMOTE",
+        "http://127.0.0.1:PORT,https://REMOTE",
         "http://127.0.0.1:PORT",
         "http://anna:hush@LocalHost:PORT/",
         "dns:///127.0.0.1:PORT"
@@ -103,6 +103,12 @@ class PlainEndpointsIT {
   void connectsWithoutAWarningIfAnEndpointUsesTlsOrAllAreLoopback(String text) {
     assertThat(CapturedLog.of(() -> Client.connect(config(text, SHARED)).close()))
         .doesNotContain("TLS configuration");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http://REMOTE,https://REMOTE", "REMOTE,http://REMOTE"})
+  void refusesAPlainEndpointBesideEncryptedOnes(String text) {
+    assertRefused(config(text, SHARED), "not every endpoint", endpoints("http://REMOTE"));
   }
 
   @Test

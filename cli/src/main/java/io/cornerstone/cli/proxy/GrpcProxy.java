@@ -61,8 +61,8 @@ public final class GrpcProxy implements AutoCloseable {
    *
    * @throws IOException with a single line, if a port cannot be bound, or the TLS settings or the
    *     libraries are unusable
-   * @throws IllegalArgumentException if there are TLS settings for members and no endpoint uses
-   *     TLS, unless all endpoints are loopback or Unix sockets
+   * @throws IllegalArgumentException if there are TLS settings for members and an endpoint does not
+   *     use TLS, unless it is loopback or a Unix socket
    */
   public static GrpcProxy start(ProxyConfig config) throws IOException {
     Optional<String> problem = LibraryCheck.problem();

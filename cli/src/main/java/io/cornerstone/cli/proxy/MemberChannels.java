@@ -44,7 +44,7 @@ final class MemberChannels {
 
   /**
    * @throws IOException if a TLS file is unusable
-   * @throws IllegalArgumentException if no endpoint uses the TLS settings
+   * @throws IllegalArgumentException if an endpoint does not use the TLS settings
    */
   static Upstreams open(ProxyConfig.Settings settings, EventLoops loops, Scheduler scheduler)
       throws IOException {

@@ -90,12 +90,33 @@ class UnusedTlsIT {
   @Test
   void ctlCallsLoopbackAndEachEndpointOfAMixedList() {
     String options = " --cacert=" + ca + " --endpoints=";
-    String mixed = options + remote + "," + loopback.replace("http:", "https:");
+    String mixed = options + loopback + "," + loopback.replace("http:", "https:");
 
     assertThat(CtlRun.of("put a b --command-timeout=30s" + options + loopback).out())
         .isEqualTo("OK\n");
-    assertThat(CtlRun.of("endpoint health" + mixed).out()).contains(remote + " is healthy");
+    assertThat(CtlRun.of("endpoint health" + mixed).out()).contains(loopback + " is healthy");
     assertThat(CtlRun.of("snapshot save " + directory.resolve("db") + mixed).exitCode()).isZero();
+  }
+
+  @Test
+  void eachCommandRefusesAPlainEndpointBesideAnEncryptedOne() {
+    String mixed = "--endpoints=" + loopback.replace("http:", "https:") + "," + remote;
+    String taken = "--listen-addr=" + URI.create(loopback).getAuthority();
+    List<CtlRun> runs =
+        List.of(
+            CtlRun.of("endpoint health --cacert=" + ca + " " + mixed),
+            CtlRun.of(
+                ConsoleCommand::run,
+                List.of(mixed, "--cacert=" + ca, "--listen-addr=:x"),
+                Map.of(),
+                ""),
+            CtlRun.of(
+                (words, console) -> ProxyCommand.run(words, console.out(), console.err()),
+                List.of("start", mixed, "--cacert=" + ca, taken),
+                Map.of(),
+                ""));
+
+    runs.forEach(run -> assertRefused(run, "--endpoints", "--cacert"));
   }
 
   @Test

@@ -19,7 +19,7 @@ public final class PlainEndpoints {
   private PlainEndpoints() {}
 
   /**
-   * Refuses TLS settings that no endpoint uses, unless all endpoints are loopback or Unix sockets.
+   * Refuses TLS settings if an endpoint does not use them, unless it is loopback or a Unix socket.
    * With such settings, an endpoint without a scheme and an {@code srv} endpoint use TLS.
    *
    * @param endpoints valid endpoints
@@ -30,16 +30,15 @@ public final class PlainEndpoints {
   public static void requireTlsUsed(
       List<String> endpoints, String endpointsName, List<String> tlsNames) {
     final List<String> exposed = endpoints.stream().filter(PlainEndpoints::isExposed).toList();
-    if (tlsNames.isEmpty()
-        || exposed.isEmpty()
-        || endpoints.stream().anyMatch(PlainEndpoints::usesTls)) {
+    if (tlsNames.isEmpty() || exposed.isEmpty()) {
       return;
     }
     final String scheme = shown(exposed.get(0)).startsWith("dns:") ? "dns+https://" : "https://";
     throw new IllegalArgumentException(
-        ("TLS is configured, but no endpoint uses it, so passwords and values would go to %s in"
+        ("TLS is configured, but %s endpoint uses it, so passwords and values would go to %s in"
                 + " plain text; write %s in %s, or remove %s")
             .formatted(
+                endpoints.stream().anyMatch(PlainEndpoints::usesTls) ? "not every" : "no",
                 String.join(", ", exposed.stream().map(PlainEndpoints::shown).toList()),
                 scheme,
                 endpointsName,
@@ -60,10 +59,7 @@ public final class PlainEndpoints {
     if (endpoints.stream().allMatch(PlainEndpoints::isPrivate)) {
       return false;
     }
-    // Plain endpoints on loopback do not show that the user accepts plain text on the network.
-    return !hasTls
-        || isLoopback(advertised)
-        || endpoints.stream().anyMatch(PlainEndpoints::isExposed);
+    return !hasTls || isLoopback(advertised);
   }
 
   /** Returns whether the scheme of an endpoint excludes TLS over TCP. */

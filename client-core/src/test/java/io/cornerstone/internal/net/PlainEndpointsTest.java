@@ -20,8 +20,12 @@ class PlainEndpointsTest {
           HTTP://u:p@LOCALHOST:1                | false
           dns:///localhost                      | false
           unix:///run/a,http://localhost:1      | false
-          a.test:1,http://a.test:1              | false
-          srv://a.test,http://a.test:1          | false
+          https://a.test:1,http://localhost:1   | false
+          a.test:1,unix:///run/a                | false
+          a.test:1,http://a.test:1              | true
+          srv://a.test,http://a.test:1          | true
+          https://a.test:1,http://b.test:1      | true
+          https://a.test:1,dns:///b.test        | true
           unix:///run/a,http://a.test:1         | true
           http://localhost:1,http://192.0.2.1:1 | true
           http://0.0.0.0:1                      | true
@@ -49,7 +53,8 @@ class PlainEndpointsTest {
           unix:///run/b      | https://a:1                     | true  | true
           http://b:1         | https://a:1                     | false | false
           http://localhost:1 | dns+https:///a:1,unix:///run/a  | true  | false
-          http://b:1         | https://a:1,http://a:1          | true  | true
+          http://b:1         | https://a:1,http://a:1          | true  | false
+          http://b:1         | https://a:1,http://a:1          | false | true
           http://b:1         | http://localhost:1              | false | true
           http://b:1         | http://localhost:1              | true  | false
           http://b:1         | http://localhost:1,https://a:1  | true  | false

@@ -320,7 +320,7 @@ public final class GlobalOptions {
     }
 
     /**
-     * Refuses files that no endpoint uses, as {@link PlainEndpoints#requireTlsUsed} does.
+     * Refuses files that an endpoint does not use, as {@link PlainEndpoints#requireTlsUsed} does.
      *
      * @param flagPrefix the start of the flags for the files, such as {@code --dest-}
      */
