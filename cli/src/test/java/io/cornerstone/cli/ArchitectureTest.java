@@ -3,12 +3,14 @@ package io.cornerstone.cli;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.recipes.coordinator.internal.quota.QuotaWarning;
 import io.cornerstone.recipes.coordinator.internal.schedule.JobStore;
 import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
@@ -84,12 +86,14 @@ class ArchitectureTest {
         .that()
         .resideInAPackage(CLI + ".ctl..")
         .should()
-        .dependOnClassesThat()
-        .resideInAnyPackage(
-            "io.cornerstone.server..",
-            "io.cornerstone.client.internal..",
-            "io.grpc..",
-            "com.google.protobuf..")
+        .dependOnClassesThat(
+            resideInAnyPackage(
+                    "io.cornerstone.server..",
+                    "io.cornerstone.client.internal..",
+                    "io.grpc..",
+                    "com.google.protobuf..")
+                // No setting lets a client use endpoints of different clusters.
+                .and(not(belongToAnyOf(GrpcClient.class))))
         .because("it stands on the public client and the shared readers alone")
         .check(CLASSES);
   }

@@ -187,8 +187,36 @@ class RealEtcdAuthIT {
     assertThat(process.waitFor()).as(printed).isZero();
   }
 
+  @Test
+  void tellsClustersApartWithoutALogin(@TempDir Path directory) throws IOException {
+    try (EtcdProcess other = new EtcdProcess(directory)) {
+      other.start();
+      enable();
+      enable(other);
+      ClientConfig both =
+          ClientConfig.DEFAULT
+              .withEndpoints(etcd.endpoint(), other.endpoint())
+              .withConnectTimeout(PATIENT)
+              .withCallTimeout(PATIENT)
+              .withCredentials(new Credentials("anna", "secret"));
+      try (Client client = Client.connect(both)) {
+        assertThat(client.kv().get("app/a"))
+            .failsWithin(PATIENT)
+            .withThrowableThat()
+            .withMessageContaining("different clusters");
+      }
+      assertThat(logins()).isZero();
+    }
+  }
+
   private void enable() {
-    try (Client client = client(null)) {
+    enable(etcd);
+  }
+
+  private static void enable(EtcdProcess server) {
+    ClientConfig config =
+        ClientConfig.DEFAULT.withEndpoints(server.endpoint()).withCallTimeout(PATIENT);
+    try (Client client = Client.connect(config)) {
       Auth auth = client.auth();
       answer(auth.userAdd("root", "root"));
       answer(auth.roleAdd("root"));

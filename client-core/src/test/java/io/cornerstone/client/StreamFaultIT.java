@@ -124,11 +124,11 @@ class StreamFaultIT {
       store.put("1");
       events.awaitCount(2);
       assertThat(events.values()).isEqualTo(numbers(2));
-      assertThat(one.headers).isNotEmpty();
-      assertThat(two.headers).isNotEmpty(); // The second stream uses the other member.
       Metadata.Key<String> hasLeader =
           Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
-      assertThat(one.headers.get(0).get(hasLeader)).isEqualTo("true");
+      assertThat(one.headers).anyMatch(headers -> "true".equals(headers.get(hasLeader)));
+      // The second stream uses the other member.
+      assertThat(two.headers).anyMatch(headers -> "true".equals(headers.get(hasLeader)));
     }
   }
 

@@ -127,6 +127,7 @@ public final class GrpcProxy implements AutoCloseable {
     }
     SerialExecutor control = scheduler.serial("proxy-control");
     upstreams.startProbes(control);
+    upstreams.chooseCluster(control);
     if (!settings.endpointSyncInterval.isZero()) {
       control.execute(
           new EndpointSync(

@@ -132,13 +132,22 @@ public final class GrpcClient implements Client, LastingData.Source, CallBacklog
    * @param local null for the configured endpoints
    */
   public static GrpcClient start(ClientConfig config, @Nullable LocalMember local) {
+    return start(config, local, true);
+  }
+
+  private static GrpcClient start(
+      ClientConfig config, @Nullable LocalMember local, boolean choosesCluster) {
     requireLibraries();
     OwnThreads threads = new OwnThreads();
     Callbacks callbacks =
         new Callbacks(
             config.callbackExecutor().orElse(null), () -> SystemSeams.callbackPool(threads));
-    GrpcClient client =
-        start(config, SystemSeams.create(threads, config.endpoints()), callbacks, threads, local);
+    ClientSeams seams = SystemSeams.create(threads, config.endpoints());
+    Transport transport = new Transport(config, seams, callbacks, local);
+    if (!choosesCluster) {
+      transport.skipClusterChoice();
+    }
+    GrpcClient client = start(transport, threads);
     RUNNING.add(client);
     return client;
   }
@@ -150,23 +159,26 @@ public final class GrpcClient implements Client, LastingData.Source, CallBacklog
    *     io.cornerstone.internal.environment.Environment} of the client
    */
   public static GrpcClient start(ClientConfig config, ClientSeams seams, Executor callbacks) {
-    return start(config, seams, callbacks, new OwnThreads(), null);
+    return start(new Transport(config, seams, callbacks), new OwnThreads());
   }
 
-  private static GrpcClient start(
-      ClientConfig config,
-      ClientSeams seams,
-      Executor callbacks,
-      OwnThreads threads,
-      @Nullable LocalMember local) {
-    Transport transport = new Transport(config, seams, callbacks, local);
+  private static GrpcClient start(Transport transport, OwnThreads threads) {
     try {
       transport.start();
     } catch (RuntimeException e) {
       transport.close();
       throw e;
     }
-    return new GrpcClient(config, seams, callbacks, transport, threads);
+    return new GrpcClient(
+        transport.config(), transport.seams(), transport.callbacks(), transport, threads);
+  }
+
+  /**
+   * Starts a client that works even if its endpoints belong to different clusters, for the commands
+   * with which an operator examines and repairs that.
+   */
+  public static Client startForAnyCluster(ClientConfig config) {
+    return start(config, null, false);
   }
 
   private static void requireLibraries() {

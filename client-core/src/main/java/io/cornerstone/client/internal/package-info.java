@@ -50,6 +50,9 @@
  *   <li><b>Resyncs</b> ({@code watch.ResyncingWatcher}) list the range after a compaction or a
  *       restore and start another watcher at the next revision. {@code watch.KnownKeys} computes
  *       the difference.
+ *   <li><b>The choice of a cluster.</b> Before its first request, a client with several endpoints
+ *       asks them all for their cluster ({@code transport.ClusterChoice}). {@code
+ *       history.ClusterRule} decides, also for the gRPC proxy.
  *   <li><b>Histories</b> ({@code history.HistoryTracker}): the client keeps the cluster id and the
  *       highest revision that it has seen. A response that contradicts them is held back and
  *       verified. If the cluster was restored ({@code docs/operations/restore.md}), each stream's

@@ -95,11 +95,22 @@ abstract class RestoreContract {
     TestCluster own = start(config());
     TestCluster foreign = start(config());
     connect(own.endpoints()).kv().put("k", "own").join();
-    Client client = connect(List.of(own.endpoints().get(0), foreign.endpoints().get(0)));
-    assertThat(client.kv().get("k").join().kvs()).hasSize(1); // The first answer decides.
-    // The next call goes to the other endpoint, whose refusal has no header.
+    FaultProxy toForeign = closing(FaultProxy.before(foreign.endpoints().get(0)));
+    toForeign.refuse();
+    Client client = connect(List.of(own.endpoints().get(0), toForeign.endpoint()));
+    assertThat(client.kv().get("k").join().kvs()).hasSize(1); // The only answer decides.
+    toForeign.heal();
+    foreign.await(
+        "the other endpoint to be in use",
+        () -> {
+          client.cluster().memberList().join(); // The client does not check this response.
+          return !client.diagnose().join().endpoints().get(1).isAvoided();
+        });
+    // One of two calls goes to the other endpoint, whose refusal has no header.
     LeaseId lease = connect(own.endpoints()).leases().grant(TTL).join().id();
-    client.kv().put(Bytes.of("leased"), Bytes.EMPTY, PutOptions.DEFAULT.withLease(lease)).join();
+    for (int i = 0; i < 2; i++) {
+      client.kv().put(Bytes.of("leased"), Bytes.EMPTY, PutOptions.DEFAULT.withLease(lease)).join();
+    }
     Watcher watcher = client.watch().key("k").listen(event -> {});
     Hold hold = new Mutex(Session.open(client, TTL).join(), "lock").acquire().join();
 

@@ -6,12 +6,20 @@ import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.client.Client;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Base class of all commands that take operands. */
 abstract class CtlCommand implements Callable<Integer> {
+  /** The groups of commands that an operator needs when endpoints disagree on their cluster. */
+  private static final Set<String> EXAMINE_CLUSTERS = Set.of("endpoint", "member");
+
+  @Spec private CommandSpec spec = CommandSpec.create();
+
   @Parameters(hidden = true)
   private List<String> operands = new ArrayList<>();
 
@@ -34,6 +42,9 @@ abstract class CtlCommand implements Callable<Integer> {
     // Checked first, so that no change is made whose result cannot be printed.
     if (context.options().form() == Form.TABLE && !hasTable()) {
       throw Context.notSupported(Form.TABLE);
+    }
+    if (spec.parent() != null && EXAMINE_CLUSTERS.contains(spec.parent().name())) {
+      context.acceptAnyCluster();
     }
     run();
     return 0;

@@ -8,6 +8,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.TlsFiles;
+import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.internal.environment.Completions;
 import io.cornerstone.internal.net.PlainEndpoints;
 import io.cornerstone.internal.net.UrlLogins;
@@ -31,6 +32,7 @@ public final class Context implements AutoCloseable {
   private final List<String> tail;
   private @Nullable ClientConfig config;
   private @Nullable Client client;
+  private volatile boolean acceptsAnyCluster;
   private volatile boolean hasTimedOut;
   private volatile boolean hasSeenQuorum;
 
@@ -66,11 +68,16 @@ public final class Context implements AutoCloseable {
     return made;
   }
 
+  /** Lets the clients work even if the endpoints belong to different clusters. Call it first. */
+  public void acceptAnyCluster() {
+    acceptsAnyCluster = true;
+  }
+
   /** Returns the client, which is created by the first call. */
   public synchronized Client client() {
     Client made = client;
     if (made == null) {
-      made = Client.connect(config());
+      made = open(config());
       client = made;
     }
     return made;
@@ -84,7 +91,11 @@ public final class Context implements AutoCloseable {
     ClientConfig all = config();
     String address = options.withScheme(endpoint);
     ClientConfig one = all.withEndpoints(List.of(address));
-    return Client.connect(PlainEndpoints.isPlain(address) ? one.withTls(TlsFiles.DEFAULT) : one);
+    return open(PlainEndpoints.isPlain(address) ? one.withTls(TlsFiles.DEFAULT) : one);
+  }
+
+  private Client open(ClientConfig settings) {
+    return acceptsAnyCluster ? GrpcClient.startForAnyCluster(settings) : Client.connect(settings);
   }
 
   /** Waits for a response; a failed request ends the command. */

@@ -1,6 +1,7 @@
 package io.cornerstone.cli.proxy.upstream;
 
 import com.google.protobuf.ByteString;
+import io.cornerstone.client.internal.history.ClusterRule;
 import io.cornerstone.client.internal.transport.SentMark;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
@@ -8,6 +9,7 @@ import io.cornerstone.protocol.wire.HealthGrpc;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -37,16 +39,19 @@ public final class Upstream {
   private final AtomicBoolean isProbing = new AtomicBoolean();
   private final AtomicInteger failures = new AtomicInteger();
 
+  /** OK if calls may go to this member, and otherwise their refusal; see {@link Admission}. */
+  private volatile CompletableFuture<Status> admission =
+      CompletableFuture.completedFuture(Status.OK);
+
   /**
    * @param namespace prefix of all keys; empty for none
    */
   public Upstream(URI url, ManagedChannel connection, ByteString namespace) {
     this.url = url;
     this.connection = connection;
+    Channel gated = ClientInterceptors.intercept(connection, new Gate());
     this.channel =
-        namespace.isEmpty()
-            ? connection
-            : ClientInterceptors.intercept(connection, new KeyPrefix(namespace));
+        namespace.isEmpty() ? gated : ClientInterceptors.intercept(gated, new KeyPrefix(namespace));
   }
 
   public URI url() {
@@ -60,9 +65,19 @@ public final class Upstream {
 
   /**
    * Sends one request. The future never fails. A request that was never sent gets etcd's error "no
-   * leader", which tells clients that it was not applied.
+   * leader", which tells clients that it was not applied. Only a refusal that names several
+   * clusters keeps its text.
    */
   public CompletableFuture<Reply> call(
+      MethodDescriptor<byte[], byte[]> method,
+      Metadata headers,
+      byte[] request,
+      CallOptions options) {
+    return call(channel, method, headers, request, options);
+  }
+
+  private static CompletableFuture<Reply> call(
+      Channel channel,
       MethodDescriptor<byte[], byte[]> method,
       Metadata headers,
       byte[] request,
@@ -81,6 +96,34 @@ public final class Upstream {
       call.cancel("malformed request", e);
     }
     return collector.reply;
+  }
+
+  /** Creates a call that does not wait for the admission. */
+  ClientCall<byte[], byte[]> newOwnCall(
+      MethodDescriptor<byte[], byte[]> method, CallOptions options) {
+    return connection.newCall(method, options);
+  }
+
+  /** Lets further calls wait for {@link #decide}. One thread at a time calls these two methods. */
+  void hold() {
+    if (admission.isDone()) {
+      admission = new CompletableFuture<>();
+    }
+  }
+
+  /** Sends the waiting and all further calls if the verdict is OK, and otherwise refuses them. */
+  void decide(Status verdict) {
+    if (!admission.complete(verdict)) {
+      admission = CompletableFuture.completedFuture(verdict);
+    }
+  }
+
+  boolean isAdmitted() {
+    return admission.getNow(Status.UNKNOWN).isOk();
+  }
+
+  boolean isRefused() {
+    return !admission.getNow(Status.OK).isOk();
   }
 
   boolean isConnected() {
@@ -103,7 +146,7 @@ public final class Upstream {
     if (isProbing.compareAndSet(false, true)) {
       CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(PROBE_SECONDS, TimeUnit.SECONDS);
       var unused =
-          call(CHECK, new Caller(null, true).headers(), new byte[0], options)
+          call(connection, CHECK, new Caller(null, true).headers(), new byte[0], options)
               .thenAccept(reply -> probed(reply.status()));
     }
   }
@@ -131,6 +174,20 @@ public final class Upstream {
     connection.shutdownNow();
   }
 
+  @Override
+  public String toString() {
+    return url.toString();
+  }
+
+  private final class Gate implements ClientInterceptor {
+    @Override
+    public <Q, P> ClientCall<Q, P> interceptCall(
+        MethodDescriptor<Q, P> method, CallOptions options, Channel next) {
+      ClientCall<Q, P> call = next.newCall(method, options);
+      return isAdmitted() ? call : new HeldCall<>(call, admission);
+    }
+  }
+
   private static final class Collector extends ClientCall.Listener<byte[]> {
     final CompletableFuture<Reply> reply = new CompletableFuture<>();
     private final SentMark mark;
@@ -153,7 +210,10 @@ public final class Upstream {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-      boolean isUnsent = !mark.isSent() && status.getCode() == Status.Code.UNAVAILABLE;
+      boolean isUnsent =
+          !mark.isSent()
+              && status.getCode() == Status.Code.UNAVAILABLE
+              && !String.valueOf(status.getDescription()).startsWith(ClusterRule.SPLIT);
       reply.complete(
           isUnsent
               ? Reply.failed(Wire.status(EtcdError.NO_LEADER).withCause(status.getCause()))

@@ -55,6 +55,13 @@ public final class Upstreams implements AutoCloseable {
     return members.stream().map(Upstream::url).toList();
   }
 
+  /** Lets calls wait until the members have named their cluster. Called before the first call. */
+  public void chooseCluster(SerialExecutor executor) {
+    if (members.size() > 1) {
+      Admission.start(members, executor);
+    }
+  }
+
   /** Probes the members until the executor is closed. */
   public void startProbes(SerialExecutor executor) {
     executor.execute(() -> probe(executor, 0));
@@ -74,16 +81,19 @@ public final class Upstreams implements AutoCloseable {
     return candidates().get(0);
   }
 
-  /** Returns the healthy members, or else the connected ones, or else all, in round-robin order. */
+  /**
+   * Returns the healthy members, or else the connected ones, or else all, in round-robin order.
+   * Those of another cluster are left out.
+   */
   private List<Upstream> candidates() {
     List<Upstream> all = members;
     if (all.size() == 1) {
       return all;
     }
     List<Upstream> best = new ArrayList<>(all);
-    best.removeIf(member -> !member.isHealthy());
+    best.removeIf(member -> !isUsable(member));
     if (best.isEmpty()) {
-      all.stream().filter(Upstream::isConnected).forEach(best::add);
+      all.stream().filter(one -> one.isConnected() && !one.isRefused()).forEach(best::add);
     }
     if (best.isEmpty()) {
       best.addAll(all);
@@ -92,15 +102,19 @@ public final class Upstreams implements AutoCloseable {
     return best;
   }
 
+  private static boolean isUsable(Upstream member) {
+    return member.isHealthy() && member.isAdmitted();
+  }
+
   /** Returns whether there is a connection to any member. */
   public boolean isConnected() {
-    return members.stream().anyMatch(Upstream::isConnected);
+    return members.stream().anyMatch(member -> member.isConnected() && !member.isRefused());
   }
 
   /** Returns whether the streams at this member should move to another one. */
   public boolean shouldLeave(Upstream member) {
     return member.keepsFailing()
-        && members.stream().anyMatch(other -> other != member && other.isHealthy());
+        && members.stream().anyMatch(other -> other != member && isUsable(other));
   }
 
   /**

@@ -42,7 +42,13 @@ public final class History {
     return abandonedRevision;
   }
 
-  /** Whether a header has the id of this cluster. The first header decides which that is. */
+  void choose(long id) {
+    clusterId.set(id);
+  }
+
+  /**
+   * Whether a header has the id of this cluster. Unless one was chosen, the first header decides.
+   */
   boolean isOfCluster(ResponseHeader header) {
     if (clusterId.get() == 0) {
       clusterId.compareAndSet(0, header.getClusterId());

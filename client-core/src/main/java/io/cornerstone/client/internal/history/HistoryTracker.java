@@ -69,6 +69,18 @@ public final class HistoryTracker {
     return current;
   }
 
+  /** Sets the cluster of the first history, before the first request. */
+  public void choose(long clusterId) {
+    current.choose(clusterId);
+  }
+
+  /** Excludes an endpoint that has named another cluster than that of the current history. */
+  public void excludeIfForeign(String endpoint, long clusterId) {
+    if (clusterId != current.clusterId()) {
+      exclude(endpoint, otherId(clusterId, current));
+    }
+  }
+
   /** Notes a key that the user can probably read, for the requests of this class. */
   public void mayRead(ByteString key) {
     if (!key.isEmpty()) {
@@ -290,6 +302,10 @@ public final class HistoryTracker {
     members.exclude(excluded);
   }
 
+  private static String otherId(long clusterId, History known) {
+    return "its cluster id is %x instead of %x".formatted(clusterId, known.clusterId());
+  }
+
   private static boolean continues(History known, long floor, ResponseHeader header) {
     return known.isOfCluster(header) && header.getRevision() >= floor;
   }
@@ -416,8 +432,7 @@ public final class HistoryTracker {
     private String evidence(ResponseHeader header) {
       return header.getClusterId() == known.clusterId()
           ? "its revision is %s, but %s was seen before".formatted(header.getRevision(), floor)
-          : "its cluster id is %x instead of %x"
-              .formatted(header.getClusterId(), known.clusterId());
+          : otherId(header.getClusterId(), known);
     }
 
     private void end(Verdict verdict) {

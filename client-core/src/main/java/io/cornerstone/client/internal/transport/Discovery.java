@@ -83,6 +83,20 @@ final class Discovery {
     }
   }
 
+  /** Whether the first lookup of each name has ended, even if it has failed. */
+  boolean hasTriedAll() {
+    return sources.values().stream().allMatch(source -> source.wasTried);
+  }
+
+  /** Runs a task when the first lookup of each name has ended. */
+  void awaitAll(Runnable then) {
+    if (closed || hasTriedAll()) {
+      then.run();
+    } else {
+      waiting.add(() -> awaitAll(then));
+    }
+  }
+
   /** Resolves the names again, because a member has failed. Thread-safe. */
   void memberFailed() {
     if (!sources.isEmpty()) {
@@ -157,6 +171,7 @@ final class Discovery {
     private List<Address> found = List.of();
     private Loop.Timer timer = Loop.Timer.NONE;
     private boolean lookingUp;
+    private boolean wasTried;
     private long lookedUpAt;
     private int failures;
     private volatile @Nullable String failure;
@@ -193,6 +208,7 @@ final class Discovery {
 
     private void lookedUp(List<Address> addresses, @Nullable Exception refused) {
       lookingUp = false;
+      wasTried = true;
       lookedUpAt = seams.clock().nanos();
       if (refused == null) {
         if (failures > 0) {

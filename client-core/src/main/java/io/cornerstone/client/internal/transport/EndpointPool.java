@@ -71,6 +71,7 @@ final class EndpointPool {
   private volatile List<Endpoint> endpoints = List.of();
   private volatile ConfiguredEndpoints configured = ConfiguredEndpoints.NONE;
   private volatile Set<String> excluded = Set.of();
+  private volatile Set<Endpoint> withheld = Set.of();
   private volatile ChannelWrapper wrapper = ChannelWrapper.NONE;
   private volatile @Nullable ManagedChannel local;
   private volatile Map<Address, ChannelCredentials> peerTls = Map.of();
@@ -291,13 +292,22 @@ final class EndpointPool {
     excluded = foreign;
   }
 
+  /** Sets the endpoints that are about to name their cluster. They count as excluded. */
+  void withhold(Set<Endpoint> pending) {
+    withheld = pending;
+  }
+
   private List<Endpoint> usable() {
     List<Endpoint> all = endpoints;
+    Set<Endpoint> pending = withheld; // First, since an endpoint moves from here to the excluded.
     Set<String> foreign = excluded;
-    if (foreign.isEmpty()) {
+    if (foreign.isEmpty() && pending.isEmpty()) {
       return all;
     }
-    List<Endpoint> own = all.stream().filter(one -> !foreign.contains(one.toString())).toList();
+    List<Endpoint> own =
+        all.stream()
+            .filter(one -> !pending.contains(one) && !foreign.contains(one.toString()))
+            .toList();
     return own.isEmpty() ? all : own;
   }
 

@@ -11,10 +11,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until a request can be sent: there must be an endpoint and, if the client logs in, a token.
+ * Waits until a request can be sent: there must be an endpoint, a {@linkplain ClusterChoice chosen
+ * cluster} and, if the client logs in, a token.
  *
- * <p>Calls share lookups and logins, which have deadlines of their own. If a login fails because no
- * member answers, it is repeated until the deadline of this request.
+ * <p>Calls share lookups, questions and logins, which have deadlines of their own. If one of them
+ * fails because no member answers, it is repeated until the deadline of this request.
  *
  * <p>Runs on the client loop.
  */
@@ -28,6 +29,7 @@ final class Prerequisites {
   private final boolean needsToken;
   private final Consumer<@Nullable Failure> then;
   private Loop.Timer limit = Loop.Timer.NONE;
+  private int failedChoices;
   private int failedLogins;
   private String lastLogin = "";
   private boolean over;
@@ -47,7 +49,13 @@ final class Prerequisites {
   static boolean areMet(Transport transport, EndpointPool pool, boolean needsToken) {
     return !transport.isClosed()
         && !pool.isEmpty()
+        && openChoice(transport, pool) == null
         && !(needsToken && transport.tokens().isNeeded());
+  }
+
+  /** A call to one endpoint needs no choice: it may go to another cluster on purpose. */
+  private static @Nullable ClusterChoice openChoice(Transport transport, EndpointPool pool) {
+    return pool == transport.pool() ? transport.openChoice() : null;
   }
 
   /**
@@ -76,14 +84,28 @@ final class Prerequisites {
     if (over) {
       return;
     }
+    ClusterChoice choice = openChoice(transport, pool);
     if (transport.isClosed()) {
       stop();
     } else if (pool.isEmpty()) {
       transport.discovery().await(this::check);
+    } else if (choice != null) {
+      choice.await(this::asked);
     } else if (needsToken && transport.tokens().isNeeded()) {
       transport.tokens().login(this::loggedIn);
     } else {
       end(null);
+    }
+  }
+
+  private void asked(@Nullable Failure failure) {
+    if (over || failure == null) {
+      check();
+    } else if (ClusterChoice.isSplit(failure)) {
+      end(failure);
+    } else {
+      failedChoices++;
+      transport.pauses().begin(transport.backoff().pauseNanos(failedChoices), this::check);
     }
   }
 
@@ -105,11 +127,14 @@ final class Prerequisites {
 
   /** Ends the wait, because the time has passed or the client is closed. */
   private void stop() {
+    ClusterChoice choice = openChoice(transport, pool);
     if (transport.isClosed()) {
       end(Failure.of(false, StatusCode.CANCELLED, "the client is closed"));
     } else if (pool.isEmpty()) {
       String names = transport.discovery().describe();
       end(Failure.of(false, StatusCode.UNAVAILABLE, "no endpoint is known: " + names));
+    } else if (choice != null) {
+      end(choice.timeout());
     } else {
       String why = lastLogin.isEmpty() ? transport.tokens().describeWait() : ": " + lastLogin;
       end(Failure.of(false, StatusCode.DEADLINE_EXCEEDED, "no login in time" + why));

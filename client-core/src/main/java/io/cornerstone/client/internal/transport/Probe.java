@@ -39,6 +39,9 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
   private volatile boolean isClosed;
   private @Nullable P answer;
 
+  /** A stream, which its first response ends. */
+  private volatile @Nullable ClientCall<Q, P> openStream;
+
   private Probe(
       Transport transport,
       Connection connection,
@@ -125,28 +128,45 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
         .start(LOCAL, token, timeout.toNanos());
   }
 
+  /** Sends a request, or opens a stream with it. The first response goes to the client loop. */
+  static <Q, P> void withoutToken(
+      Transport transport,
+      Connection connection,
+      MethodDescriptor<Q, P> method,
+      Q request,
+      long timeoutNanos,
+      Outcome<P> then) {
+    new Probe<>(transport, connection, method, new SentMark(), then)
+        .start(request, null, timeoutNanos);
+  }
+
   private void start(Q request, @Nullable String token, long timeoutNanos) {
     Metadata headers = Tokens.headers(token);
     Timeouts.put(headers, timeoutNanos);
     ClientCall<Q, P> call = call(request, headers);
     // Set late, because a cancelled call must not be started or written to.
     Deadlines.Deadline deadline =
-        transport
-            .deadlines()
-            .in(timeoutNanos, () -> call.cancel("no answer to the probe in time", null));
+        transport.deadlines().in(timeoutNanos, () -> call.cancel(lateReason(), null));
     this.deadline = deadline;
     if (isClosed) {
       deadline.cancel();
     }
   }
 
+  private String lateReason() {
+    return mark.isSent() ? "no answer to the probe in time" : ConnectFailures.TIMEOUT;
+  }
+
   private ClientCall<Q, P> call(Q request, Metadata headers) {
     ClientCall<Q, P> call = connection.newCall(method, mark);
+    openStream = method.getType().clientSendsOneMessage() ? null : call;
     call.start(this, headers);
     call.request(2);
     try {
       call.sendMessage(request);
-      call.halfClose();
+      if (openStream == null) {
+        call.halfClose();
+      }
     } catch (RuntimeException e) {
       call.cancel("the probe could not be sent", e);
     }
@@ -156,6 +176,10 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
   @Override
   public void onMessage(P message) {
     answer = message;
+    ClientCall<Q, P> stream = openStream;
+    if (stream != null) {
+      stream.cancel("answered", null);
+    }
   }
 
   @Override
@@ -165,8 +189,9 @@ final class Probe<Q, P> extends ClientCall.Listener<P> {
     if (set != null) {
       set.cancel();
     }
+    boolean isAnswered = status.isOk() || (openStream != null && answer != null);
     Failure failure =
-        status.isOk() ? null : Statuses.failure(connection.endpoint(), mark.isSent(), status);
+        isAnswered ? null : Statuses.failure(connection.endpoint(), mark.isSent(), status);
     transport.seams().loop().execute(() -> then.accept(failure == null ? answer : null, failure));
   }
 }

@@ -2,7 +2,6 @@ package io.cornerstone.client.internal.transport;
 
 import com.google.protobuf.MessageLite;
 import io.cornerstone.client.Diagnosis;
-import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.internal.env.Loop;
 import io.cornerstone.client.internal.retry.Failure;
 import io.cornerstone.client.internal.retry.FailureKind;
@@ -206,9 +205,15 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
       transport.discovery().await(this::reopen);
       return;
     }
+    ClusterChoice choice = transport.openChoice();
+    if (choice != null) {
+      reopening = true;
+      choice.await(this::asked);
+      return;
+    }
     if (transport.tokens().isNeeded()) {
       reopening = true;
-      transport.tokens().login(this::loggedIn);
+      transport.tokens().login(refused -> prepared(refused == null));
       return;
     }
     Endpoint endpoint = transport.pool().pick();
@@ -233,12 +238,19 @@ public final class StreamKeeper<Q, P extends MessageLite> implements MessageStre
     }
   }
 
-  private void loggedIn(@Nullable EtcdException refused) {
+  private void asked(@Nullable Failure failure) {
+    if (failure != null) {
+      lastLoss = failure.text();
+    }
+    prepared(failure == null);
+  }
+
+  private void prepared(boolean hasSucceeded) {
     reopening = false;
     if (closed || handler.users() == 0) {
       return;
     }
-    if (refused == null) {
+    if (hasSucceeded) {
       ensureOpen();
       return;
     }

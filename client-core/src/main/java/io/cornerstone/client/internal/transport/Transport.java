@@ -46,6 +46,9 @@ public final class Transport {
   private final Pauses pauses;
   private final HistoryTracker history;
 
+  /** Null if there is nothing to choose. Not replaced after the start. */
+  private @Nullable ClusterChoice choice;
+
   private volatile boolean closed;
 
   public Transport(ClientConfig config, ClientSeams seams, Executor callbacks) {
@@ -83,6 +86,14 @@ public final class Transport {
     this.tokens = new Tokens(this);
     this.history = new HistoryTracker(seams.loop(), new HistoryProbes(this));
     this.memberSync = new MemberSync(this, specs);
+    if (specs.size() > 1 || !(specs.getFirst() instanceof EndpointSpec.Fixed)) {
+      this.choice = new ClusterChoice(this);
+    }
+  }
+
+  /** Lets calls go to any endpoint, even if those disagree on the cluster. Call it before start. */
+  public void skipClusterChoice() {
+    choice = null;
   }
 
   private static Names names(ClientSeams seams) {
@@ -389,6 +400,12 @@ public final class Transport {
 
   Discovery discovery() {
     return discovery;
+  }
+
+  /** The choice that requests to any one endpoint must wait for; null if there is none. */
+  @Nullable ClusterChoice openChoice() {
+    ClusterChoice own = choice;
+    return own == null || own.isMade() ? null : own;
   }
 
   Pauses pauses() {
