@@ -102,7 +102,8 @@ class BurstSimulationTest {
           }
           world.await("the end of the burst", burst::isOver);
 
-          assertThat(burst.unknown()).isBetween(1, 4 * WINDOW);
+          // Answers that are under way widen the windows, and a silent member can get a second one.
+          assertThat(burst.unknown()).isBetween(1, 3 * 2 * WINDOW + TESTS_OF_SILENCE);
           assertThat(burst.succeeded()).isEqualTo(2_000 - burst.unknown());
         });
   }
