@@ -191,6 +191,10 @@ public class CoordinatedAccess {
    * thread. A loss interrupts only work that runs in {@link Hold#call}. Closing the coordinator
    * waits for the release. After the close timeout the hold is lost, and ends with the session.
    *
+   * <p>If a lock was lost, its first {@code close} throws {@link HoldLostException}. It does not if
+   * you have called any other method of the hold, since your code then takes care of a loss itself.
+   * Permits never report a loss when they are closed.
+   *
    * @param timeout how long to wait, as for {@link #run(Duration, CoordinatedHold.Work)}
    * @throws TimeoutException if they were not acquired; the message names a holder
    * @throws IllegalStateException if this thread would wait for a lock that it holds through {@code
@@ -238,8 +242,9 @@ public class CoordinatedAccess {
   }
 
   private CoordinatedHold handOver(DetachedHold own) {
+    Runnable closeUnused = cluster.isLock() ? own::unlock : own::close;
     return new CoordinatedHold(
-        context, own.hold(), new CoordinatedHold.Ending(own::release, own::close));
+        context, own.hold(), new CoordinatedHold.Ending(own::release, own::close, closeUnused));
   }
 
   /**

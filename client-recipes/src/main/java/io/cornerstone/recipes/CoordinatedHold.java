@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,9 @@ public sealed class CoordinatedHold implements Hold permits PartitionHold {
   private final Writer writer;
   private final Hold hold;
   private final Ending ending;
+
+  /** Whether the program has called any method. It then takes care of a loss itself. */
+  private final AtomicBoolean isUsed = new AtomicBoolean();
 
   /** This is set if the coordinator does not otherwise know which threads work under the hold. */
   private final @Nullable RunningWork visited;
@@ -64,14 +68,23 @@ public sealed class CoordinatedHold implements Hold permits PartitionHold {
     TxnResult write(Op[] ops) throws InterruptedException;
   }
 
-  /** What {@link #release} and {@link #close} do. */
-  record Ending(Supplier<CompletableFuture<ReleaseOutcome>> release, Runnable close) {
+  /**
+   * What {@link #release} and {@link #close} do.
+   *
+   * @param closeUnused replaces {@code close} if that is the first call of the hold
+   */
+  record Ending(
+      Supplier<CompletableFuture<ReleaseOutcome>> release, Runnable close, Runnable closeUnused) {
     private static final Ending REFUSED =
         new Ending(
             () ->
                 ParkingFuture.failedFuture(
                     new IllegalStateException("this hold is released when its work returns")),
             () -> {});
+
+    Ending(Supplier<CompletableFuture<ReleaseOutcome>> release, Runnable close) {
+      this(release, close, close);
+    }
 
     private static Ending of(Hold hold, boolean canRelease) {
       return canRelease ? new Ending(hold::release, hold::close) : REFUSED;
@@ -122,6 +135,7 @@ public sealed class CoordinatedHold implements Hold permits PartitionHold {
    */
   @CanIgnoreReturnValue
   public TxnResult write(Op... ops) throws InterruptedException {
+    isUsed.set(true);
     TxnResult result = writer.write(ops);
     if (!result.succeeded()) {
       throw newRefusal();
@@ -154,60 +168,68 @@ public sealed class CoordinatedHold implements Hold permits PartitionHold {
 
   @Override
   public Bytes key() {
-    return hold.key();
+    return used().key();
   }
 
   @Override
   public long fencingToken() {
-    return hold.fencingToken();
+    return used().fencingToken();
   }
 
   @Override
   public boolean isHeld() {
-    return hold.isHeld();
+    return used().isHeld();
   }
 
   @Override
   public Duration remaining() {
-    return hold.remaining();
+    return used().remaining();
   }
 
   @Override
   public CompletableFuture<LossCause> lost() {
-    return hold.lost();
+    return used().lost();
   }
 
   @Override
   public Optional<String> lossDetail() {
-    return hold.lossDetail();
+    return used().lossDetail();
   }
 
   @Override
   public Registration onLost(Consumer<? super LossCause> listener) {
-    return hold.onLost(listener);
+    return used().onLost(listener);
   }
 
   @Override
   public Registration onReleaseRequested(Consumer<? super ReleaseRequest> listener) {
-    return hold.onReleaseRequested(listener);
+    return used().onReleaseRequested(listener);
   }
 
   @Override
   @CanIgnoreReturnValue
   public CompletableFuture<ReleaseOutcome> release() {
+    isUsed.set(true);
     return ending.release().get();
   }
 
+  /**
+   * {@inheritDoc}
+   *
+   * @throws HoldLostException if {@link CoordinatedAccess#acquire} or {@code tryAcquire} has
+   *     returned this hold for a lock, the lock was lost or no longer guaranteed, and no method of
+   *     the hold was called before
+   */
   @Override
   public void close() {
-    ending.close().run();
+    (isUsed.getAndSet(true) ? ending.close() : ending.closeUnused()).run();
   }
 
   @Override
   public <T> T call(Callable<? extends T> work) throws Exception {
     Registration visit = visit();
     try (visit) {
-      return hold.call(work);
+      return used().call(work);
     }
   }
 
@@ -215,8 +237,13 @@ public sealed class CoordinatedHold implements Hold permits PartitionHold {
   public <T> CompletableFuture<T> callAsync(Supplier<? extends CompletableFuture<T>> work) {
     Registration visit = visit();
     try (visit) {
-      return hold.callAsync(work);
+      return used().callAsync(work);
     }
+  }
+
+  private Hold used() {
+    isUsed.set(true);
+    return hold;
   }
 
   private Registration visit() {
@@ -225,6 +252,6 @@ public sealed class CoordinatedHold implements Hold permits PartitionHold {
 
   @Override
   public List<Compare> compares() {
-    return hold.compares();
+    return used().compares();
   }
 }

@@ -9,6 +9,7 @@ import static io.cornerstone.recipes.simulation.Pair.sleep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.recipes.CoordinatedAccess;
@@ -20,6 +21,8 @@ import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import io.cornerstone.testkit.simulation.RareDelays;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -102,6 +105,88 @@ class AcquireSimulationTest {
           old.close();
           assertThat(next.isHeld()).isTrue();
           assertThat(isFree(pair.bert.lock("a"))).isFalse();
+        });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theFirstCloseOfAnUnusedLockReportsItsLoss(Kind kind) {
+    Pair.run(
+        pair -> {
+          CoordinatedAccess access = kind.own.apply(pair.anna);
+          access.acquire(WAIT).close();
+          for (boolean isTry : List.of(false, true)) {
+            CoordinatedHold hold = isTry ? access.tryAcquire().orElseThrow() : access.acquire(WAIT);
+            pair.endSessionOf(pair.anna);
+            pair.world.advance(WAIT);
+
+            if (kind != Kind.PERMITS) {
+              assertThatThrownBy(hold::close)
+                  .isInstanceOf(HoldLostException.class)
+                  .hasMessageContaining("lost before it was released");
+            }
+            hold.close();
+          }
+          access.acquire(WAIT).close();
+        });
+  }
+
+  @Test
+  void closeReportsADeletionThatOnlyTheReleaseFinds() {
+    Pair.run(
+        pair -> {
+          CoordinatedHold hold = pair.anna.lock("a").acquire(WAIT);
+          CompletableFuture<Void> gate = pair.annasTap.holdNext("commit");
+          var unused =
+              pair.admin.kv().delete(KeyRange.prefix("a/")).thenRun(() -> gate.complete(null));
+
+          assertThatThrownBy(hold::close).isInstanceOf(HoldLostException.class);
+        });
+  }
+
+  @Test
+  void inAnOutageCloseReportsOnlyALockThatWasNoLongerGuaranteed() {
+    Pair.run(
+        pair -> {
+          CoordinatedHold early = pair.anna.lock("a").acquire(WAIT);
+          CoordinatedHold late = pair.anna.lock("b").acquire(WAIT);
+          pair.world.isolate(pair.annasProcess);
+
+          early.close();
+          pair.bert.lock("b").run(WAIT, next -> {});
+
+          assertThatThrownBy(late::close).isInstanceOf(HoldLostException.class);
+        });
+  }
+
+  @Test
+  void closeIsSilentAfterAnyOtherUseOfTheHold() {
+    Pair.run(
+        pair -> {
+          List<CoordinatedHold.Computation<Object, Exception>> uses =
+              List.of(
+                  CoordinatedHold::key,
+                  CoordinatedHold::fencingToken,
+                  CoordinatedHold::isHeld,
+                  CoordinatedHold::remaining,
+                  CoordinatedHold::lost,
+                  CoordinatedHold::lossDetail,
+                  hold -> hold.onLost(cause -> {}),
+                  hold -> hold.onReleaseRequested(request -> {}),
+                  hold -> hold.call(() -> true),
+                  hold -> hold.callAsync(() -> CompletableFuture.completedFuture(true)),
+                  hold -> hold.write(Op.put("result", "1")),
+                  hold -> pair.anna.client().txn().guardedBy(hold).commit(),
+                  CoordinatedHold::release);
+          List<CoordinatedHold> holds = new ArrayList<>();
+          for (var use : uses) {
+            holds.add(pair.anna.lock("a" + holds.size()).acquire(WAIT));
+            var unused = use.call(holds.getLast());
+          }
+          pair.endSessionOf(pair.anna);
+          pair.world.advance(WAIT);
+
+          holds.forEach(CoordinatedHold::close);
         });
   }
 

@@ -120,19 +120,23 @@ public final class Acquisition {
     CompletableFuture<ReleaseOutcome> release = startRelease();
     boolean isAnswered = Blocking.awaitCluster(release, Deadline.ofCall(context.client()));
     forgetAfter(release); // Only now: with a stage, the answer would pass the callback executor.
-    if (!isAnswered || isEndedByClosing(release)) {
-      return wasHeld;
-    }
     try {
-      return Waiting.join(release) == ReleaseOutcome.RELEASED && wasHeld;
+      return (!isAnswered || confirms(release, context, hold)) && wasHeld;
     } catch (CompletionException e) {
       throw Blocking.unchecked(e);
     }
   }
 
-  /** Closing ends the session and the client, which says nothing about the time of the work. */
-  private boolean isEndedByClosing(CompletableFuture<ReleaseOutcome> release) {
-    return context.lifecycle().isClosing()
-        && (release.isCompletedExceptionally() || LossAtRelease.hasSessionEnded(hold));
+  /**
+   * Returns false if a release that is complete has found its hold lost. Closing ends the session
+   * and the client, which says nothing about the time of the work.
+   *
+   * @throws CompletionException if the cluster has refused the release
+   */
+  static boolean confirms(CompletableFuture<ReleaseOutcome> release, Context context, Hold hold) {
+    boolean isEndedByClosing =
+        context.lifecycle().isClosing()
+            && (release.isCompletedExceptionally() || LossAtRelease.hasSessionEnded(hold));
+    return isEndedByClosing || Waiting.join(release) == ReleaseOutcome.RELEASED;
   }
 }

@@ -317,9 +317,14 @@ public final class ClusterLock implements LockSource<Acquisition> {
     return KeptLocks.of(context).obstacleTo(this).map(cause -> "; " + cause).orElse("");
   }
 
+  /** False for permits. */
+  public boolean isLock() {
+    return use != NameUse.SEMAPHORE;
+  }
+
   /** Whether one thread holds it alone. Readers and permits do not order writes to a database. */
   public boolean isExclusive() {
-    return use != NameUse.SEMAPHORE && !isShared();
+    return isLock() && !isShared();
   }
 
   @Override

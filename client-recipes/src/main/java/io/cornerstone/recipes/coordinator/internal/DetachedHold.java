@@ -1,11 +1,12 @@
 package io.cornerstone.recipes.coordinator.internal;
 
-import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
+import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.thread.ThreadHabits.Tracker;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,7 +16,8 @@ import java.util.concurrent.CompletableFuture;
  * session.
  */
 public final class DetachedHold {
-  private final Client client;
+  private final Context context;
+  private final String title;
   private final Hold hold;
   private final Tracker tracker;
 
@@ -27,7 +29,8 @@ public final class DetachedHold {
 
   /** Takes over a hold. Releases it and throws if the coordinator is closing. */
   DetachedHold(Context context, String title, Hold hold, Registration claim, Tracker tracker) {
-    this.client = context.client();
+    this.context = context;
+    this.title = title;
     this.hold = hold;
     this.tracker = tracker;
     boolean isOfWork = context.work().includesCaller();
@@ -71,6 +74,16 @@ public final class DetachedHold {
 
   /** See {@link Hold#close}. */
   public void close() {
-    Blocking.awaitRelease(client, release());
+    Blocking.awaitRelease(context.client(), release());
+  }
+
+  /** As {@link #close}, and then throws if the hold was lost, as the unlock of a thread does. */
+  public void unlock() {
+    boolean wasHeld = hold.isHeld(); // The release may stay unanswered, or in doubt.
+    CompletableFuture<ReleaseOutcome> release = release();
+    boolean isAnswered = Blocking.awaitCluster(release, Deadline.ofCall(context.client()));
+    if ((isAnswered && !Acquisition.confirms(release, context, hold)) || !wasHeld) {
+      throw new HoldLostException(title + " was lost before it was released");
+    }
   }
 }
