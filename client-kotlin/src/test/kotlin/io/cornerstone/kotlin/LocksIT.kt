@@ -194,6 +194,29 @@ class LocksIT {
   }
 
   @Test
+  fun aReturnedStageNeedsNoFuture(): Unit = runBlocking {
+    val stage =
+      object : CompletableFuture<String>() {
+        override fun toCompletableFuture(): CompletableFuture<String> = throw UnsupportedOperationException()
+      }
+    val begun = CompletableDeferred<Unit>()
+    val caller =
+      launch {
+        anna.lock("a").withLockSuspending<Any>(WAIT) {
+          begun.complete(Unit)
+          stage
+        }
+      }
+    begun.await()
+    failure<TimeoutException> { bert.lock("a").withLockSuspending(SHORT) {} }
+
+    assertThat(stage.complete("done")).isTrue()
+
+    caller.join()
+    assertThat(isFree("a")).isTrue()
+  }
+
+  @Test
   fun aLossCancelsAReturnedStage(): Unit = runBlocking {
     val stage = CompletableFuture<String>()
     failure<HoldLostException> {

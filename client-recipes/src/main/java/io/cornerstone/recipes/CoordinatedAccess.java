@@ -138,7 +138,8 @@ public class CoordinatedAccess {
    * <p>If that result is a {@link CompletionStage}, the call blocks under the lock until the stage
    * has completed, normally or not, and then returns it. The stage must therefore not wait for this
    * lock. An interrupt or a hold timeout does not end that wait while the hold is safe. If the hold
-   * is lost or about to be, the stage is cancelled.
+   * is lost or about to be, the wait ends, and the stage is cancelled if it supports {@code
+   * toCompletableFuture}.
    */
   public final <T extends @Nullable Object, E extends Exception> T call(
       Duration timeout, CoordinatedHold.Computation<T, E> work)

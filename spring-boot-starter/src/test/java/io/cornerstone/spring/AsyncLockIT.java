@@ -40,6 +40,11 @@ class AsyncLockIT {
       return body.get();
     }
 
+    @UnderLock("any")
+    public <T> T any(Supplier<T> body) {
+      return body.get();
+    }
+
     @UnderLock(value = "#{#name}", timeout = "50ms")
     public CompletionStage<String> impatient(String name) {
       return CompletableFuture.completedFuture("ran");
@@ -109,6 +114,35 @@ class AsyncLockIT {
 
     assertThatThrownBy(() -> valueOf(call)).hasCauseInstanceOf(HoldTimeoutException.class);
     assertThat(APP.isTaken("right")).isFalse();
+  }
+
+  /** The contract of {@link CompletionStage} allows this. */
+  private static final class Inconvertible extends CompletableFuture<String> {
+    @Override
+    public CompletableFuture<String> toCompletableFuture() {
+      throw new UnsupportedOperationException();
+    }
+  }
+
+  @Test
+  void waitsForAStageThatHasNoFuture() {
+    Inconvertible running = new Inconvertible();
+    CompletableFuture<String> call = hold("g", running);
+
+    assertThatThrownBy(() -> valueOf(work.impatient("g").toCompletableFuture()))
+        .hasCauseInstanceOf(LockTimeoutException.class);
+    running.complete("done");
+
+    assertThat(valueOf(call)).isEqualTo("done");
+  }
+
+  @Test
+  void takesAStageThatHasNoFutureOnAThreadThatWaits() {
+    Inconvertible done = new Inconvertible();
+    done.complete("done");
+
+    assertThat(valueOf(work.withAsync(() -> done))).isEqualTo("done");
+    assertThat(work.<Object>any(() -> done)).isSameAs(done);
   }
 
   @Test

@@ -60,6 +60,28 @@ public class ParkingFuture<T> extends CompletableFuture<T> {
     return completedFuture(source).thenCompose(Function.identity());
   }
 
+  /**
+   * Converts a stage of the user, which need not support {@code toCompletableFuture}. If it does
+   * not, cancelling the result does not reach the stage.
+   */
+  public static <U> CompletableFuture<U> of(CompletionStage<U> stage) {
+    try {
+      return stage.toCompletableFuture();
+    } catch (UnsupportedOperationException refused) {
+      CompletableFuture<U> future = new ParkingFuture<>();
+      var unused =
+          stage.whenComplete(
+              (value, failure) -> {
+                if (failure == null) {
+                  future.complete(value);
+                } else {
+                  future.completeExceptionally(failure);
+                }
+              });
+      return future;
+    }
+  }
+
   @Override
   public T join() {
     if (Waiting.wouldRunOtherTasks(this)) {

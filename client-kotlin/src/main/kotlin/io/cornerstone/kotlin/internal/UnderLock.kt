@@ -4,6 +4,7 @@ import io.cornerstone.recipes.CoordinatedAccess
 import io.cornerstone.recipes.CoordinatedHold
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess
 import io.cornerstone.recipes.coordinator.internal.AsyncEntry
+import io.cornerstone.recipes.coordinator.internal.AwaitedStage
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
@@ -78,7 +79,7 @@ private suspend fun enter(access: AsyncAccess, timeout: Duration?): AsyncEntry? 
 
 /** Cancelling a future rarely stops its work, so only the end of the hold cancels the stage. */
 private suspend fun awaitEnd(entry: AsyncEntry, stage: CompletionStage<*>) {
-  val work = stage.toCompletableFuture()
+  val work = AwaitedStage.futureOf(stage)
   entry.whenUnsafe { work.cancel(true) }
   withContext(NonCancellable) { work.handle { _, _ -> }.await() }
 }

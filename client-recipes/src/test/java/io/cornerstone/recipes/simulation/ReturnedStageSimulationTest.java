@@ -23,7 +23,10 @@ class ReturnedStageSimulationTest {
   /** A call of Anna, whose work has returned a stage that is not complete. */
   private record Call(CompletableFuture<String> stage, CompletableFuture<Void> end, String key) {
     static Call begin(Pair pair, CoordinatedAccess access) {
-      CompletableFuture<String> stage = new CompletableFuture<>();
+      return begin(pair, access, new CompletableFuture<>());
+    }
+
+    static Call begin(Pair pair, CoordinatedAccess access, CompletableFuture<String> stage) {
       CompletableFuture<CoordinatedHold> begun = new CompletableFuture<>();
       CoordinatedHold.Computation<CompletionStage<String>, RuntimeException> work =
           hold -> {
@@ -50,6 +53,55 @@ class ReturnedStageSimulationTest {
             pair.world.await(call.end);
             assertThat(pair.keys(call.key)).isZero();
           }
+        });
+  }
+
+  /** The contract of {@link CompletionStage} allows this. */
+  private static final class Inconvertible extends CompletableFuture<String> {
+    @Override
+    public CompletableFuture<String> toCompletableFuture() {
+      throw new UnsupportedOperationException();
+    }
+  }
+
+  @Test
+  void aStageWithoutAFutureIsAwaited() {
+    Pair.run(
+        pair -> {
+          Call call = Call.begin(pair, pair.anna.lock("a"), new Inconvertible());
+          pair.world.advance(WAIT);
+          assertThat(isFree(pair.bert.lock("a"))).isFalse();
+
+          call.stage.completeExceptionally(new IOException());
+
+          pair.world.await(call.end);
+          assertThat(isFree(pair.bert.lock("a"))).isTrue();
+        });
+  }
+
+  @Test
+  void aLossEndsTheWaitForAStageWithoutAFuture() {
+    Pair.run(
+        pair -> {
+          Call call = Call.begin(pair, pair.anna.lock("a"), new Inconvertible());
+
+          pair.endSessionOf(pair.anna);
+
+          assertThatThrownBy(() -> pair.world.await(call.end))
+              .hasCauseInstanceOf(HoldLostException.class)
+              .cause()
+              .hasCauseInstanceOf(InterruptedException.class);
+        });
+  }
+
+  @Test
+  void theSimulationAwaitsAStageWithoutAFuture() {
+    Pair.run(
+        pair -> {
+          Inconvertible stage = new Inconvertible();
+          var unused = pair.admin.kv().get("a").thenRun(() -> stage.complete("done"));
+
+          assertThat(pair.world.await(stage)).isEqualTo("done");
         });
   }
 

@@ -3,6 +3,7 @@ package io.cornerstone.testkit.simulation;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.FormatMethod;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Durations;
@@ -115,7 +116,7 @@ public final class World {
 
   /** Lets time pass until a future is complete, and returns its result as {@code join} does. */
   public <T extends @Nullable Object> T await(CompletionStage<T> stage) {
-    final CompletableFuture<T> future = stage.toCompletableFuture();
+    final CompletableFuture<T> future = ParkingFuture.of(stage);
     await("a future", future::isDone);
     return Waiting.join(future);
   }

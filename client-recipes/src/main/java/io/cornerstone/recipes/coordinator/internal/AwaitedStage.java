@@ -15,6 +15,11 @@ import java.util.concurrent.Executor;
 public final class AwaitedStage {
   private AwaitedStage() {}
 
+  /** As {@link ParkingFuture#of}, whose package the module for Kotlin cannot read. */
+  public static CompletableFuture<?> futureOf(CompletionStage<?> stage) {
+    return ParkingFuture.of(stage);
+  }
+
   /**
    * Waits until the stage has completed in any way. Cancelling a future rarely stops its work. So
    * an interrupt gives up no lock that is still safe, and stays set. Call it inside {@link
@@ -23,7 +28,7 @@ public final class AwaitedStage {
    * @throws InterruptedException if the hold is about to end; the stage is then cancelled
    */
   public static void await(Client client, CompletionStage<?> stage) throws InterruptedException {
-    CompletableFuture<?> work = stage.toCompletableFuture();
+    CompletableFuture<?> work = futureOf(stage);
     try (Registration unused = cancelWithoutCarrier(Environment.of(client), work)) {
       awaitOrCancel(client, work);
     }

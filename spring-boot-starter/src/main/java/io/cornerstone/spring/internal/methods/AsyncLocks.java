@@ -208,7 +208,7 @@ final class AsyncLocks {
         return ParkingFuture.completedFuture(null);
       }
       call.markWorkElsewhere();
-      return stage.toCompletableFuture();
+      return ParkingFuture.of(stage);
     }
 
     private void leave(AsyncEntry entry, @Nullable Object value, @Nullable Throwable failure) {

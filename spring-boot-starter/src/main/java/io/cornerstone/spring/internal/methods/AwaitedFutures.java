@@ -2,6 +2,7 @@ package io.cornerstone.spring.internal.methods;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.coordinator.internal.AwaitedStage;
 import java.util.concurrent.CompletionStage;
@@ -41,7 +42,7 @@ final class AwaitedFutures {
             return null;
           }
           try {
-            return Waiting.get(stage.toCompletableFuture());
+            return Waiting.get(ParkingFuture.of(stage));
           } catch (ExecutionException e) {
             throw requireNonNull(e.getCause());
           }
@@ -51,7 +52,7 @@ final class AwaitedFutures {
   private static @Nullable Object runToEnd(
       LockedMethod.Request request, HeldCall call, HeldCall.Body method) throws Throwable {
     Object result = method.run();
-    if (result instanceof CompletionStage<?> stage && !stage.toCompletableFuture().isDone()) {
+    if (result instanceof CompletionStage<?> stage && !ParkingFuture.of(stage).isDone()) {
       call.markWorkElsewhere();
       AwaitedStage.await(request.client(), stage);
     }
