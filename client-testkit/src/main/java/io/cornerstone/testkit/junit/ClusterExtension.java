@@ -11,11 +11,13 @@ import io.cornerstone.testkit.history.client.ClientHistory;
 import io.cornerstone.testkit.namespace.TestNamespace;
 import io.cornerstone.testkit.tap.Warnings;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -24,10 +26,12 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
 import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
@@ -58,6 +62,7 @@ public final class ClusterExtension
         BeforeAllCallback,
         BeforeEachCallback,
         AfterEachCallback,
+        InvocationInterceptor,
         ParameterResolver,
         TestExecutionExceptionHandler,
         LifecycleMethodExecutionExceptionHandler {
@@ -233,6 +238,30 @@ public final class ClusterExtension
       attachState(context, e);
       throw e;
     }
+  }
+
+  /**
+   * Restarts the members that the last test has stopped, before the first {@code @AfterAll} method
+   * of a class. The method runs even if they do not start, since it may not need them.
+   */
+  @Override
+  public void interceptAfterAllMethod(
+      Invocation<@Nullable Void> invocation,
+      ReflectiveInvocationContext<Method> method,
+      ExtensionContext context)
+      throws Throwable {
+    TestCluster started = started(context, scope(context), TestCluster.class);
+    ExtensionContext.Store store = context.getStore(NAMESPACE);
+    Object isRestarted = List.of(context.getUniqueId(), AfterAll.class);
+    if (started != null && store.get(isRestarted) == null) {
+      store.put(isRestarted, true);
+      try {
+        started.restartAll();
+      } catch (RuntimeException e) {
+        Warnings.log("the members could not be restarted for @AfterAll", e);
+      }
+    }
+    invocation.proceed();
   }
 
   /**
