@@ -18,6 +18,7 @@ import io.cornerstone.recipes.internal.commit.LockScope;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.thread.BlockingLock;
+import io.cornerstone.recipes.internal.thread.KeepableLock;
 import io.cornerstone.recipes.internal.work.RunningWork.Activity;
 import java.time.Duration;
 import java.util.Optional;
@@ -61,7 +62,7 @@ public class CoordinatedAccess {
 
           @Override
           public Registration keep(CoordinatedAccess access) {
-            return KeptLocks.of(access.context).keep(access.cluster, access.lock);
+            return KeptLocks.of(access.context).keep(access.cluster, (KeepableLock<?>) access.lock);
           }
         });
   }
@@ -290,11 +291,7 @@ public class CoordinatedAccess {
             run.noteLossAtRelease();
           }
         };
-    Registration keep =
-        () ->
-            transaction()
-                .ifPresent(
-                    open -> KeptLocks.of(context).keepAfter(run, acquisition, cluster, lock, open));
+    Registration keep = () -> keepForTransaction(run, acquisition);
     Registration entered = activity.enter();
     try (release;
         keep;
@@ -313,6 +310,13 @@ public class CoordinatedAccess {
       throw (InterruptedException) objection;
     }
     return result;
+  }
+
+  private void keepForTransaction(LockedRun run, Acquisition acquisition) {
+    LockScope open = transaction().orElse(null);
+    if (open != null && lock instanceof KeepableLock<?> reentrant) {
+      KeptLocks.of(context).keepAfter(run, acquisition, cluster, reentrant, open);
+    }
   }
 
   private AsyncAccess withoutThread() {

@@ -302,7 +302,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
           "a blocking call would wait forever for %s, which its coroutine holds; use withLockSuspending for both, or neither"
               .formatted(Printable.of(title())));
     }
-    Optional<String> kept = KeptLocks.of(context).obstacleTo(this);
+    Optional<String> kept = context.openHolds().keptObstacleTo(this);
     if (kept.isPresent()) { // A lock and a cohort lock of one name do not enter each other.
       throw new IllegalStateException(
           "this call would wait for %s, but %s; use either lock or cohortLock for that name"
@@ -314,7 +314,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
 
   @Override
   public String whyHeld() {
-    return KeptLocks.of(context).obstacleTo(this).map(cause -> "; " + cause).orElse("");
+    return context.openHolds().keptObstacleTo(this).map(cause -> "; " + cause).orElse("");
   }
 
   /** False for permits. */

@@ -13,9 +13,8 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.internal.commit.LockScope;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
-import io.cornerstone.recipes.internal.thread.BlockingLock;
-import io.cornerstone.recipes.internal.thread.BlockingLock.KeptEntry;
-import io.cornerstone.recipes.session.internal.SessionAccess;
+import io.cornerstone.recipes.internal.thread.KeepableLock;
+import io.cornerstone.recipes.internal.thread.KeepableLock.KeptEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,14 +32,14 @@ public final class KeptLocks {
   private final Map<Thread, Queue<ClusterLock>> byThread =
       new MapMaker().concurrencyLevel(1).weakKeys().makeMap();
 
-  private KeptLocks() {}
+  KeptLocks() {}
 
   public static KeptLocks of(Context context) {
-    return SessionAccess.get().attachment(context.sessions(), KeptLocks.class, KeptLocks::new);
+    return context.openHolds().kept();
   }
 
   /** Keeps a lock that the calling thread holds, until any thread closes the result, once. */
-  public Registration keep(ClusterLock cluster, BlockingLock<?> lock) {
+  public Registration keep(ClusterLock cluster, KeepableLock<?> lock) {
     List<KeptEntry> entries = lock.keep();
     Queue<ClusterLock> ofThread =
         byThread.computeIfAbsent(Thread.currentThread(), absent -> new ConcurrentLinkedQueue<>());
@@ -70,7 +69,7 @@ public final class KeptLocks {
       LockedRun run,
       Acquisition acquisition,
       ClusterLock cluster,
-      BlockingLock<?> lock,
+      KeepableLock<?> lock,
       LockScope transaction) {
     if (run.hasEndedUnderHold() || run.isLost()) {
       Use use = new Use(acquisition, cluster.title(), run.isLost());

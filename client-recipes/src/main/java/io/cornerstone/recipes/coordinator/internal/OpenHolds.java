@@ -9,16 +9,20 @@ import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers where each open {@link DetachedHold} came from, for the message of a timeout.
- * Thread-safe.
+ * The holds that outlast the call which has acquired them. Remembers where each open {@link
+ * DetachedHold} came from, for the message of a timeout, and has the {@link KeptLocks}. Thread-safe.
  */
 public final class OpenHolds {
   private final Environment environment;
 
   @GuardedBy("this")
   private final Map<DetachedHold, Origin> origins = new LinkedHashMap<>();
+
+  /** Null until a transaction keeps a lock, so that other programs do not load its classes. */
+  private volatile @Nullable KeptLocks kept;
 
   private record Origin(ClusterLock lock, String thread, Instant time, long nanos) {}
 
@@ -40,6 +44,21 @@ public final class OpenHolds {
 
   private synchronized void remove(DetachedHold hold) {
     origins.remove(hold);
+  }
+
+  synchronized KeptLocks kept() {
+    KeptLocks locks = kept;
+    if (locks == null) {
+      locks = new KeptLocks();
+      kept = locks;
+    }
+    return locks;
+  }
+
+  /** See {@link KeptLocks#obstacleTo}. */
+  Optional<String> keptObstacleTo(ClusterLock wanted) {
+    KeptLocks locks = kept;
+    return locks == null ? Optional.empty() : locks.obstacleTo(wanted);
   }
 
   /** Describes the oldest hold on one of the names of a lock, as a part of a sentence. */

@@ -5,7 +5,6 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.FairGate;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
@@ -23,17 +22,6 @@ public interface BlockingLock<A> {
   /** Undoes an acquisition of the calling thread. Returns false if its hold was lost before. */
   @CanIgnoreReturnValue
   boolean release(A acquisition);
-
-  /** An entry into a reentrant lock that outlasts the call which has made it. */
-  interface KeptEntry {
-    /** Undoes the entry, once and on any thread. Returns false if its hold was lost before. */
-    boolean leave();
-  }
-
-  /** Enters a reentrant lock that the calling thread holds once more. Sends no request. */
-  default List<KeptEntry> keep() {
-    throw new UnsupportedOperationException("this lock is not reentrant");
-  }
 
   /**
    * Lets the calling thread enter a reentrant lock that others have acquired for it, until it

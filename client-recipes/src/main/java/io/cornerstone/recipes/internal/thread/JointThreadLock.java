@@ -19,7 +19,7 @@ import java.util.function.Function;
  *
  * @param <A> one acquisition
  */
-public final class JointThreadLock<A> implements BlockingLock<A> {
+public final class JointThreadLock<A> implements KeepableLock<A> {
   private final LockSource<A> source;
   private final List<ThreadLock<A>> locks;
   private final Function<List<A>, A> combine;

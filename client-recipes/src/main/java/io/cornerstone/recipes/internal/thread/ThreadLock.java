@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <A> one acquisition
  */
-public final class ThreadLock<A> implements Lock, BlockingLock<A> {
+public final class ThreadLock<A> implements Lock, KeepableLock<A> {
   private static final Log LOG = Log.of(ThreadLock.class);
   private static final Duration LIFE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
