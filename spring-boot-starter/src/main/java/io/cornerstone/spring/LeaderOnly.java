@@ -29,7 +29,7 @@ import java.util.Optional;
  *
  * <p>With {@code cornerstone.background.enabled=false}, the instance never campaigns, and skips all
  * calls. Without {@code @EnableScheduling}, it campaigns only after a direct call if all methods of
- * the election have {@code @Scheduled}.
+ * the election have {@code @Scheduled}. The same holds if their cron is {@code "-"}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -22,6 +22,13 @@ class LeaderWithoutSchedulingIT {
     }
   }
 
+  static class SwitchedOff {
+    @Scheduled(cron = "-")
+    @Scheduled(cron = "${stock.cron:-}")
+    @LeaderOnly("stock")
+    public void count() {}
+  }
+
   static class Unscheduled {
     @LeaderOnly("stock")
     public void correct() {}
@@ -36,6 +43,20 @@ class LeaderWithoutSchedulingIT {
       assertThat(web.getBean(LeaderStatus.class).isLeader("stock")).isFalse();
 
       try (var worker = Contexts.application(keys, Stock.class, Scheduling.class).run()) {
+        Contexts.until(() -> worker.getBean(LeaderStatus.class).isLeader("stock"));
+        assertThat(worker.getBean(Coordinator.class).candidates("stock")).hasSize(1);
+      }
+    }
+  }
+
+  @Test
+  void leavesTheElectionToAnInstanceWhoseCronIsOn(TestNamespace keys) throws Exception {
+    try (var web = Contexts.application(keys, SwitchedOff.class, Scheduling.class).run()) {
+      assertThat(web.getBean(LeaderStatus.class).isLeader("stock")).isFalse();
+
+      try (var worker =
+          Contexts.application(keys, SwitchedOff.class, Scheduling.class)
+              .run("--stock.cron=@yearly")) {
         Contexts.until(() -> worker.getBean(LeaderStatus.class).isLeader("stock"));
         assertThat(worker.getBean(Coordinator.class).candidates("stock")).hasSize(1);
       }

@@ -173,7 +173,10 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
       election =
           new Attributes(LeaderOnly.class, method, environment)
               .read(leader.value(), Attributes::fixedName);
-      elections.add(election, !MethodWarnings.isScheduledInVain(method, beans));
+      elections.add(
+          election,
+          !MethodWarnings.isScheduledInVain(method, beans)
+              && !Methods.hasOnlyDisabledSchedules(method, environment));
     }
     return new Guards(
         election,

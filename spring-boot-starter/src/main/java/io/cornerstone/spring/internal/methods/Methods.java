@@ -23,6 +23,7 @@ import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
@@ -165,6 +166,17 @@ final class Methods {
   static boolean isAsync(Method method, Class<?> beanType) {
     return AnnotatedElementUtils.hasAnnotation(method, Async.class)
         || AnnotatedElementUtils.hasAnnotation(beanType, Async.class);
+  }
+
+  /** Whether a method has {@code @Scheduled}, and each of them has the cron {@code "-"}. */
+  static boolean hasOnlyDisabledSchedules(Method method, Environment environment) {
+    Set<Scheduled> schedules =
+        AnnotatedElementUtils.findMergedRepeatableAnnotations(
+            method, Scheduled.class, Schedules.class);
+    return !schedules.isEmpty()
+        && schedules.stream()
+            .map(schedule -> environment.resolvePlaceholders(schedule.cron()))
+            .allMatch(Scheduled.CRON_DISABLED::equals);
   }
 
   static void requireSkippable(Class<? extends Annotation> annotation, Method method) {
