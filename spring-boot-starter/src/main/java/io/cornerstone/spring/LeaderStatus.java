@@ -11,7 +11,8 @@ public interface LeaderStatus {
    * display, and the annotation for work. Always false with {@code
    * cornerstone.background.enabled=false}, and otherwise always true with {@code
    * cornerstone.enabled=false}. It begins no campaign for an election whose methods all have
-   * {@code @Scheduled}, if the application lacks {@code @EnableScheduling} or their cron is {@code "-"}.
+   * {@code @Scheduled}, if the application lacks {@code @EnableScheduling} or their cron is {@code
+   * "-"}.
    *
    * @throws IllegalArgumentException if no method names the election
    */

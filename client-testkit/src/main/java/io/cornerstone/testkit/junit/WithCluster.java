@@ -48,8 +48,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *       clients and other libraries. Only with {@link Isolation#NAMESPACE};
  *   <li>{@link io.cornerstone.testkit.cluster.TestCluster}: the cluster. All tests of the class
  *       then have {@link Isolation#CLUSTER}. Faults end with their test, and members that a test
- *       has stopped are restarted before the next one, or before {@code @AfterAll}. If the build runs the methods of a class in
- *       parallel, such a class needs the execution mode {@code SAME_THREAD};
+ *       has stopped are restarted before the next one, or before {@code @AfterAll}. If the build
+ *       runs the methods of a class in parallel, such a class needs the execution mode {@code
+ *       SAME_THREAD};
  *   <li>{@link io.cornerstone.testkit.cluster.Faults}: the faults of the cluster, with the same
  *       effect;
  *   <li>{@link io.cornerstone.testkit.history.client.ClientHistory}: records the client of the

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The holds that outlast the call which has acquired them. Remembers where each open {@link
- * DetachedHold} came from, for the message of a timeout, and has the {@link KeptLocks}. Thread-safe.
+ * DetachedHold} came from, for the message of a timeout, and has the {@link KeptLocks}.
+ * Thread-safe.
  */
 public final class OpenHolds {
   private final Environment environment;
