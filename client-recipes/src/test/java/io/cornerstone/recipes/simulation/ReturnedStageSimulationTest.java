@@ -33,7 +33,8 @@ class ReturnedStageSimulationTest {
             begun.complete(hold);
             return stage;
           };
-      var end = onThread(pair.anna, () -> assertThat((Object) access.call(WAIT, work)).isSameAs(stage));
+      var end =
+          onThread(pair.anna, () -> assertThat((Object) access.call(WAIT, work)).isSameAs(stage));
       return new Call(stage, end, pair.world.await(begun).key().utf8());
     }
   }
