@@ -8,6 +8,7 @@ import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.library.LibraryCheck;
+import io.cornerstone.protocol.library.NettyLocals;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
@@ -125,7 +126,7 @@ public final class InstanceRun {
     if (problem.isPresent()) {
       throw new ServerStartException(problem.get());
     }
-    try {
+    try (NettyLocals unused = NettyLocals.temporary()) {
       final InstancePlan plan = new InstancePlan(join, config, resolver);
       RequiredSettings.check(join, plan);
       final InstanceRun run = new InstanceRun(join, plan, disk);

@@ -7,6 +7,7 @@ import io.cornerstone.internal.environment.TimerThread;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.library.LibraryCheck;
+import io.cornerstone.protocol.library.NettyLocals;
 import io.cornerstone.server.MaintenanceConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
@@ -139,6 +140,12 @@ public final class ServerRun {
     if (problem.isPresent()) {
       throw new ServerStartException(problem.get());
     }
+    try (NettyLocals unused = NettyLocals.temporary()) {
+      return checkAndBegin(config, seams);
+    }
+  }
+
+  private static ServerRun checkAndBegin(ServerConfig config, ServerSeams seams) {
     ClusterCheck.check(config);
     if (seams.peerPort().isEmpty()) { // An instance checks at its own start.
       CallerCheck.check(config);

@@ -7,6 +7,7 @@ import io.cornerstone.internal.tls.Reloaded;
 import io.cornerstone.internal.tls.SecretCertificates;
 import io.cornerstone.internal.tls.Source;
 import io.cornerstone.internal.tls.TlsManagers;
+import io.cornerstone.protocol.library.NettyLocals;
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettySslContextChannelCredentials;
@@ -65,6 +66,13 @@ public final class Tls {
 
   private static ChannelCredentials credentials(
       TrustManager trust, @Nullable KeyManager key, TlsFiles offered) throws SSLException {
+    try (NettyLocals unused = NettyLocals.temporary()) {
+      return NettySslContextChannelCredentials.create(builder(trust, key, offered).build());
+    }
+  }
+
+  private static SslContextBuilder builder(
+      TrustManager trust, @Nullable KeyManager key, TlsFiles offered) {
     SslContextBuilder builder =
         GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
             .sessionTimeout(SESSION_SECONDS)
@@ -78,7 +86,7 @@ public final class Tls {
     if (!offered.ciphers().isEmpty()) {
       builder.ciphers(offered.ciphers());
     }
-    return NettySslContextChannelCredentials.create(builder.build());
+    return builder;
   }
 
   /** Verifies servers by the certificates in a file; null for the JVM's default trust store. */

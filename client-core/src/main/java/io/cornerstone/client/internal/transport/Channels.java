@@ -73,7 +73,7 @@ final class Channels {
       if (failed != null) {
         addresses.tryLast(failed);
       }
-      return builder.build();
+      return new TidyChannel(builder.build());
     };
   }
 
