@@ -32,6 +32,8 @@ import io.grpc.Status;
 import io.grpc.SynchronizationContext;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,6 +45,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -212,6 +215,33 @@ class ReconnectedCopySimulationTest {
 
           assertThat(shown.get()).containsExactly(NEW);
         });
+  }
+
+  @Test
+  void aCacheTellsValuesApartThatEndWithTheirOwnChecksum() {
+    run(
+        scene -> {
+          scene.world.await(scene.admin.kv().put(Bytes.of(KEY), withChecksum(OLD)));
+          try (Cache<Bytes> cache = Cache.open(scene.app.client(), "copy/", Codec.BYTES)) {
+            scene.world.advance(SETTLED);
+
+            scene.replaceHistory(
+                scene.cluster::wipeAll,
+                () -> scene.world.await(scene.admin.kv().put(Bytes.of(KEY), withChecksum(NEW))));
+
+            assertThat(cache.snapshot().entries().values())
+                .extracting(CacheEntry::value)
+                .containsExactly(withChecksum(NEW));
+          }
+        });
+  }
+
+  private static Bytes withChecksum(String text) {
+    Bytes value = Bytes.of(text);
+    CRC32C sum = new CRC32C();
+    sum.update(value.toByteArray());
+    ByteBuffer end = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    return value.concat(Bytes.of(end.putInt((int) sum.getValue()).array()));
   }
 
   /** Both histories agree up to the last event, but the watcher resumes at a later revision. */

@@ -57,8 +57,8 @@ class RestoreMutationTest extends PlantedBugs {
           new Mutation(
               "versions are compared by their revision alone",
               CLIENT + "internal/history/KeyVersion.java",
-              "(int) value.getValue() ^ rest",
-              "1"),
+              "kv.modRevision(), hash",
+              "kv.modRevision(), 1"),
           new Mutation(
               "a revision guard keeps a lost revision",
               CLIENT + "view/GuardedRead.java",

@@ -1,20 +1,26 @@
 package io.cornerstone.client.internal.history;
 
+import com.google.common.hash.Hashing;
 import io.cornerstone.client.kv.KeyValue;
-import java.util.zip.CRC32C;
 
 /**
  * Identifies a version of a key, also across histories. The revision alone does not: a restored
  * cluster may use it again for another write.
  *
- * @param checksum of the value, the lease and the create revision
+ * @param hash of the value, the lease and the create revision. It is no CRC, which is the same for
+ *     all values that end with their own CRC
  */
-public record KeyVersion(long modRevision, int checksum) {
+public record KeyVersion(long modRevision, long hash) {
   /** The version of a key. */
   public static KeyVersion of(KeyValue kv) {
-    CRC32C value = new CRC32C();
-    value.update(kv.value().asByteBuffer());
-    int rest = Long.hashCode(31 * kv.createRevision() + kv.lease().value());
-    return new KeyVersion(kv.modRevision(), (int) value.getValue() ^ rest);
+    long hash =
+        Hashing.murmur3_128()
+            .newHasher()
+            .putLong(kv.createRevision())
+            .putLong(kv.lease().value())
+            .putBytes(kv.value().asByteBuffer())
+            .hash()
+            .asLong();
+    return new KeyVersion(kv.modRevision(), hash);
   }
 }
