@@ -3,14 +3,29 @@ package io.cornerstone.client.json;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.internal.text.Printable;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the codecs of all JSON libraries the same failures. */
-record JsonCodec<T>(String type, Codec.CheckedEncoder<T> encoder, Parser<T> parser)
-    implements Codec<T> {
+/**
+ * Gives the codecs of all JSON libraries the same failures. All libraries write values that they
+ * cannot read, so it reads the first value of each class back.
+ */
+final class JsonCodec<T> implements Codec<T> {
+  private final String type;
+  private final Codec.CheckedEncoder<T> encoder;
+  private final Parser<T> parser;
+  private final Set<Class<?>> readable = ConcurrentHashMap.newKeySet();
+
+  JsonCodec(String type, Codec.CheckedEncoder<T> encoder, Parser<T> parser) {
+    this.type = type;
+    this.encoder = encoder;
+    this.parser = parser;
+  }
+
   interface Parser<T> {
     @Nullable T parse(Bytes bytes) throws Exception;
 
@@ -40,6 +55,34 @@ record JsonCodec<T>(String type, Codec.CheckedEncoder<T> encoder, Parser<T> pars
 
   @Override
   public Bytes encode(T value) {
+    if (value == null) {
+      throw new IllegalArgumentException("cannot write " + type + " as JSON: it is null");
+    }
+    Bytes json = write(value);
+    if (!readable.contains(value.getClass())) {
+      requireReadable(json);
+      readable.add(value.getClass());
+    }
+    return json;
+  }
+
+  private void requireReadable(Bytes json) {
+    try {
+      var unused = decode(json);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "cannot write "
+              + type
+              + " as JSON, because nobody could read it. An interface or an abstract class needs"
+              + " type information: @JsonTypeInfo and @JsonSubTypes for Jackson, or a TypeAdapter"
+              + " for Gson. A class needs a constructor that the library can call. For a type that"
+              + " is only written, use Codec.of. The failure: "
+              + e.getMessage(),
+          e);
+    }
+  }
+
+  private Bytes write(T value) {
     try {
       return encoder.encode(value);
     } catch (Exception e) {
