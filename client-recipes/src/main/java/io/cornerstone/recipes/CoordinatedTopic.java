@@ -69,8 +69,9 @@ public final class CoordinatedTopic<T> {
    * Calls a listener with each later message, on the callback executor, until the result is closed.
    * Waits for the cluster at most for one call timeout; messages count from its first answer. If
    * the cluster has discarded messages during an outage, that is logged, and the listener gets
-   * those that remain, which include the newest. A later refusal of the cluster only delays
-   * messages.
+   * those that remain, which include the newest. The same holds if the cluster has lost its data or
+   * was restored; the listener may then get one earlier message. A later refusal of the cluster
+   * only delays messages.
    */
   @CanIgnoreReturnValue
   public Registration onMessage(Consumer<? super T> listener) throws InterruptedException {

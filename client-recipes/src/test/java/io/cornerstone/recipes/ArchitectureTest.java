@@ -19,6 +19,7 @@ import io.cornerstone.recipes.config.internal.ConfigAccess;
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
 import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.recipes.internal.layout.cron.QuartzSpelling;
+import io.cornerstone.recipes.pubsub.internal.TopicAccess;
 import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.session.EphemeralKey;
 import io.cornerstone.recipes.session.internal.SessionAccess;
@@ -51,7 +52,7 @@ class ArchitectureTest {
           VALUES + "|internal\\.(plumbing|watch|layout.*|context|meters|commit)",
           "session.*|internal\\.shared",
           "internal\\.(contention|barrier|thread|work)",
-          "lock|election|queue.*|discovery|group|config.*|pubsub|sync|grpc|observe\\..*",
+          "lock|election|queue.*|discovery|group|config.*|pubsub.*|sync|grpc|observe\\..*",
           FACADE + "|coordinator\\.internal.*");
 
   /** Public types cannot move. These count as part of another package, with their nested types. */
@@ -104,6 +105,7 @@ class ArchitectureTest {
         .beFreeOfCycles()
         // An accessor names the public types of the package that implements it.
         .ignoreDependency(ConfigAccess.class, LiveConfig.class)
+        .ignoreDependency(equivalentTo(TopicAccess.class), resideInAPackage(ROOT + "pubsub"))
         .ignoreDependency(equivalentTo(QueueAccess.class), resideInAPackage(ROOT + "queue"))
         .ignoreDependency(equivalentTo(SessionAccess.class), resideInAPackage(ROOT + "session"))
         .ignoreDependency(LockAccess.class, CoordinatedAccess.class)

@@ -16,6 +16,16 @@ record Position(long next, boolean isKnown, @Nullable KeyValue last) {
     return new Position(revision, false, null);
   }
 
+  /**
+   * @param later a read of the key, which shows its state if nothing was published since
+   */
+  static Position before(long revision, GetResult later) {
+    KeyValue state = later.first().orElse(null);
+    return state == null || state.modRevision() < revision
+        ? new Position(revision, true, state)
+        : before(revision);
+  }
+
   static Position after(long revision, @Nullable KeyValue state) {
     return new Position(revision + 1, true, state);
   }

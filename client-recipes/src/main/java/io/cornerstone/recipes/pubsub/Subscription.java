@@ -7,22 +7,27 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.WatchBatch;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
+import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Log;
+import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.StatusCode;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Listeners;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.internal.watch.WatchRetry;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the messages of a topic to one subscriber. A topic is one key, and each put of it is a
@@ -35,6 +40,11 @@ import java.util.function.Consumer;
  * subscription ends. It also ends if the cluster was restored, since the version then proves
  * nothing.
  *
+ * <p>While the watcher is disconnected, the cluster can lose its data and use the same revisions
+ * for other messages. No header need show that. So after a reconnection, the subscription reads the
+ * key at the revision that the watcher resumes after, and ends if it has not received that message.
+ * The watcher runs meanwhile.
+ *
  * <p>A subscription is a chain of phases, each a watcher or a read. The current phase is the only
  * owner of the state, which is its {@link Position}. Its last act is to start the next phase or to
  * report the end, and {@link #close} only cancels it. The subscriber runs in the calls of the
@@ -42,18 +52,27 @@ import java.util.function.Consumer;
  */
 final class Subscription<T> implements Registration {
   private static final Log LOG = Log.of(Topic.class);
+  private static final String OTHER_HISTORY =
+      "the cluster has another history: its messages differ from those that were received";
 
   private final Client client;
   private final Bytes key;
   private final Codec<T> codec;
+  private final Consumer<KeyValue> onStored;
   private final Topic.Subscriber<? super T> subscriber;
   private final Slot phase = new Slot();
   private volatile boolean isClosed;
 
-  Subscription(Client client, Bytes key, Codec<T> codec, Topic.Subscriber<? super T> subscriber) {
+  Subscription(
+      Client client,
+      Bytes key,
+      Codec<T> codec,
+      Consumer<KeyValue> onStored,
+      Topic.Subscriber<? super T> subscriber) {
     this.client = client;
     this.key = key;
     this.codec = codec;
+    this.onStored = onStored;
     this.subscriber = requireNonNull(subscriber, "subscriber");
   }
 
@@ -73,7 +92,12 @@ final class Subscription<T> implements Registration {
     Slot watcher = new Slot();
     phase.put(watcher);
     WatchListener listener = new WatchRetry(client, events, () -> watchAgain(events));
-    watcher.put(client.watch().key(key).from(events.position.next()).listen(listener)::close);
+    Watcher started = client.watch().key(key).from(events.position.next()).listen(listener);
+    watcher.put(started::close);
+    events.watcher = started;
+    if (events.isOtherHistory) {
+      started.close();
+    }
   }
 
   private void watchAgain(Events events) {
@@ -164,6 +188,7 @@ final class Subscription<T> implements Registration {
     if (isClosed) {
       return; // A closed watcher still finishes its batch.
     }
+    onStored.accept(kv);
     T message;
     try {
       message = requireNonNull(codec.decode(kv.value()), "the codec returned null");
@@ -190,6 +215,11 @@ final class Subscription<T> implements Registration {
 
   private final class Events implements WatchListener {
     private Position position;
+    private volatile @Nullable Watcher watcher;
+    private volatile boolean isOtherHistory;
+
+    /** Completes when the last check is no longer worth repeating. */
+    private CompletableFuture<Void> superseded = new ParkingFuture<>();
 
     /** Whether the watcher ran until a connection was lost. */
     private boolean wasLive;
@@ -219,11 +249,47 @@ final class Subscription<T> implements Registration {
     @Override
     public void onConnectionChange(boolean isConnected) {
       wasLive = true;
+      Watcher resumed = watcher;
+      if (isConnected && resumed != null) {
+        check(position, resumed.nextRevision() - 1);
+      }
+    }
+
+    /** Compares the key with what the watcher has delivered up to a revision. */
+    private void check(Position delivered, long revision) {
+      if (!delivered.isKnown() && revision < delivered.next()) {
+        return; // Nothing was passed over, and the start may lie in the future.
+      }
+      superseded.complete(null);
+      CompletableFuture<Void> own = new ParkingFuture<>();
+      superseded = own;
+      GetOptions then = GetOptions.DEFAULT.withRevision(revision);
+      var unused =
+          Retry.untilAnswered(
+                  client, () -> client.kv().get(key, then), failure -> isClosed || own.isDone())
+              .whenComplete(
+                  (read, failure) -> {
+                    // The watcher itself reports a compaction or a refusal that concerns it.
+                    if (failure == null
+                        ? read.first().filter(kv -> !delivered.isCurrent(kv)).isPresent()
+                        : Failures.is(failure, EtcdError.FUTURE_REV)) {
+                      abandon();
+                    }
+                  });
+    }
+
+    /** Ends the watcher, so that the end follows its last call. */
+    private void abandon() {
+      isOtherHistory = true;
+      requireNonNull(watcher).close();
     }
 
     @Override
     public void onClosed(WatchEnd end) {
-      if (end instanceof WatchEnd.Compacted compacted) {
+      superseded.complete(null);
+      if (isOtherHistory && !isClosed) {
+        end(new WatchEnd.Refused(OTHER_HISTORY, Optional.empty()));
+      } else if (end instanceof WatchEnd.Compacted compacted) {
         recover(position, compacted, wasLive);
       } else {
         end(end);

@@ -6,14 +6,18 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutResult;
 import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.pubsub.internal.TopicAccess;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * Sends messages to all subscribers. All receive them in the same order.
@@ -33,6 +37,24 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class Topic<T> {
   private static final Log LOG = Log.of(Topic.class);
+
+  static {
+    TopicAccess.register(
+        new TopicAccess() {
+          @Override
+          public <M> Registration subscribeFrom(
+              Topic<M> topic,
+              long revision,
+              GetResult read,
+              Consumer<KeyValue> onStored,
+              Subscriber<? super M> subscriber) {
+            Subscription<M> subscription =
+                new Subscription<>(topic.client, topic.key, topic.codec, onStored, subscriber);
+            subscription.watch(Position.before(revision, read));
+            return subscription;
+          }
+        });
+  }
 
   private final Client client;
   private final Bytes key;
@@ -103,7 +125,7 @@ public final class Topic<T> {
    * #subscribeFrom} never waits.
    */
   public Registration subscribe(Subscriber<? super T> subscriber) {
-    Subscription<T> subscription = new Subscription<>(client, key, codec, subscriber);
+    Subscription<T> subscription = new Subscription<>(client, key, codec, stored -> {}, subscriber);
     StartingPoint start = new StartingPoint(client, key);
     starting.add(start);
     var unused = start.found().whenComplete((position, failure) -> starting.remove(start));
@@ -121,7 +143,7 @@ public final class Topic<T> {
    * @throws IllegalArgumentException if the revision is not positive
    */
   public Registration subscribeFrom(long revision, Subscriber<? super T> subscriber) {
-    Subscription<T> subscription = new Subscription<>(client, key, codec, subscriber);
+    Subscription<T> subscription = new Subscription<>(client, key, codec, stored -> {}, subscriber);
     subscription.watch(Position.before(revision));
     return subscription;
   }

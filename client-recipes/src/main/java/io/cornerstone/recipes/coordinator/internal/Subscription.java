@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.watch.WatchEnd;
@@ -16,16 +15,18 @@ import io.cornerstone.recipes.internal.plumbing.Listeners;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import io.cornerstone.recipes.pubsub.Topic;
+import io.cornerstone.recipes.pubsub.internal.TopicAccess;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A subscription to a topic that has a known start, and continues after a gap in the history and
- * after a refusal. It is a chain of reads, watchers and pauses, of which one runs at a time.
+ * A subscription to a topic that has a known start, and continues after a gap in the history, in
+ * another history, and after a refusal. It is a chain of reads, watchers and pauses, of which one
+ * runs at a time.
  */
 public final class Subscription<T> implements Registration, Topic.Subscriber<T> {
   private static final Log LOG = Log.of(Subscription.class);
-  private static final GetOptions REVISION_ONLY = GetOptions.DEFAULT.withCountOnly();
 
   private final Client client;
   private final String name;
@@ -37,6 +38,7 @@ public final class Subscription<T> implements Registration, Topic.Subscriber<T> 
   private final CompletableFuture<Void> started = new ParkingFuture<>();
   private volatile boolean isClosed;
   private long next; // The first revision that the listener has not got.
+  private @Nullable KeyValue last; // The last message that it has got, or that preceded the start.
 
   public Subscription(Client client, String name, Codec<T> codec, Consumer<? super T> listener) {
     this.client = client;
@@ -52,23 +54,19 @@ public final class Subscription<T> implements Registration, Topic.Subscriber<T> 
    * first read, which is then repeated until this subscription is closed.
    */
   public CompletableFuture<Void> start() {
-    subscribeFromNow();
+    read(
+        now -> {
+          last = now.first().orElse(null);
+          continueAt(now.revision() + 1, now);
+          started.complete(null);
+        });
     return started;
   }
 
-  private void subscribeFromNow() {
-    read(
-        REVISION_ONLY,
-        now -> {
-          subscribeFrom(now.revision() + 1);
-          started.complete(null);
-        });
-  }
-
   /** Reads the key until the cluster serves it, and continues on the callback executor. */
-  private void read(GetOptions options, Consumer<GetResult> then) {
+  private void read(Consumer<GetResult> then) {
     var unused =
-        Retry.untilAnswered(client, () -> client.kv().get(name, options), failure -> isClosed)
+        Retry.untilAnswered(client, () -> client.kv().get(name), failure -> isClosed)
             .whenCompleteAsync(
                 (result, failure) -> {
                   if (failure == null && !isClosed) {
@@ -78,7 +76,7 @@ public final class Subscription<T> implements Registration, Topic.Subscriber<T> 
                   } else {
                     Throwable refusal = Failures.unwrap(failure);
                     if (!isClosed && !Failures.isClientClosed(refusal)) {
-                      phase.put(refusals.retry(refusal.getMessage(), () -> read(options, then)));
+                      phase.put(refusals.retry(refusal.getMessage(), () -> read(then)));
                     }
                     started.completeExceptionally(refusal);
                   }
@@ -86,26 +84,28 @@ public final class Subscription<T> implements Registration, Topic.Subscriber<T> 
                 client.callbackExecutor());
   }
 
-  private void subscribeFrom(long revision) {
+  /** First delivers the newest message if it lies before the revision, where no watcher gets it. */
+  private void continueAt(long revision, GetResult now) {
+    now.first()
+        .filter(newest -> newest.modRevision() < revision && !newest.equals(last))
+        .ifPresent(this::deliver);
     next = revision;
     Slot watcher = new Slot();
     phase.put(watcher); // First, because the watcher can end and be replaced at once.
-    watcher.put(topic.subscribeFrom(revision, this));
+    watcher.put(TopicAccess.get().subscribeFrom(topic, revision, now, this::received, this));
+  }
+
+  private void received(KeyValue message) {
+    last = message;
+    next = message.modRevision() + 1;
   }
 
   @Override
   public void onMessage(T message, long revision) {
-    next = revision + 1;
     // A new watcher can deliver before it is in the slot that closes it.
     if (!isClosed) {
       listener.accept(message);
     }
-  }
-
-  @Override
-  public void onUndecodable(long revision, RuntimeException cause) {
-    next = revision + 1;
-    Topic.Subscriber.super.onUndecodable(revision, cause);
   }
 
   @Override
@@ -115,30 +115,26 @@ public final class Subscription<T> implements Registration, Topic.Subscriber<T> 
     }
     if (end instanceof WatchEnd.Compacted gap) {
       LOG.warn("messages of topic {} may have been missed: {}", name, end);
-      read(GetOptions.DEFAULT, now -> bridge(gap, now));
+      read(now -> bridge(gap, now));
     } else if (end instanceof WatchEnd.Refused refusal && refusal.isHistoryChange()) {
       LOG.warn("messages of topic {} may have been missed: {}", name, end);
-      subscribeFromNow();
+      read(this::resume);
     } else if (end instanceof WatchEnd.Refused refusal) {
-      phase.put(refusals.retry(refusal.reason(), () -> read(REVISION_ONLY, this::resume)));
+      phase.put(refusals.retry(refusal.reason(), () -> read(this::resume)));
     }
   }
 
-  /** A lower revision shows a restore, which no watcher was there to report. */
+  /** In another history, the revision can be lower. */
   private void resume(GetResult now) {
-    subscribeFrom(Math.min(next, now.revision() + 1));
+    continueAt(Math.min(next, now.revision() + 1), now);
   }
 
-  /** Delivers the newest message if it lies in the gap, where no watcher can get it. */
   private void bridge(WatchEnd.Compacted gap, GetResult now) {
-    long afterGap = gap.compactRevision() > 0 ? gap.compactRevision() : now.revision() + 1;
-    now.first()
-        .filter(newest -> newest.modRevision() >= next && newest.modRevision() < afterGap)
-        .ifPresent(this::deliver);
-    subscribeFrom(afterGap);
+    continueAt(gap.compactRevision() > 0 ? gap.compactRevision() : now.revision() + 1, now);
   }
 
   private void deliver(KeyValue kv) {
+    received(kv);
     Listeners.callLogged(
         LOG,
         "a message cannot be decoded, or its listener threw; later messages are still delivered",
