@@ -1,6 +1,7 @@
 package io.cornerstone.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,8 +19,23 @@ class EmptyConfigFileTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"", " \r\n\n", "\uFEFF", "# endpoints: a:1\n", "\uFEFF# a\n\n", "key-prefix:\n"})
+  @ValueSource(strings = {"", "\n", " \t\r\n\n", "\uFEFF", "\uFEFF\r\n", "\u00A0\u200B\n"})
+  void aBlankFileIsRefused(String text) throws IOException {
+    for (String name : List.of("a.properties", "a.yml", "a.YAML", "a.json")) {
+      Path file = Files.writeString(directory.resolve(name), text);
+      Map<String, String> variables =
+          Map.of("CORNERSTONE_CLIENT_CONFIG", file.toString(), "ETCDCTL_ENDPOINTS", "a:1");
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> ClientConfig.fromFile(file))
+          .withMessageContainingAll(file.toString(), "is blank", "# defaults");
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> ClientConfig.fromEnvironment(variables))
+          .withMessageContainingAll(file.toString(), "is blank");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"# defaults", "# endpoints: a:1\n", "\uFEFF# a\n\n", "key-prefix:\n"})
   void aFileWithoutSettingsMeansTheDefaultsAndAWarning(String text) throws IOException {
     for (String name : List.of("a.properties", "a.yml", "a.YAML", "a.json")) {
       assertWarns(Files.writeString(directory.resolve(name), text));

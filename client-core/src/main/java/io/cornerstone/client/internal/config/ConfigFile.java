@@ -35,12 +35,16 @@ public final class ConfigFile {
    * Reads a file.
    *
    * @throws UncheckedIOException if the file cannot be read
-   * @throws IllegalArgumentException if it is not a list of names and values
+   * @throws IllegalArgumentException if it is blank, or not a list of names and values
    * @throws IllegalStateException if it is YAML and the YAML library is missing
    */
   public static List<Setting> read(Path file) {
     try {
       String text = TextFile.read(file);
+      if (Typed.strip(text).isEmpty()) {
+        throw new IllegalArgumentException(
+            "it is blank; write the settings into it, or the line \"# defaults\" if it needs none");
+      }
       if (JSON_NAME.matcher(file.toString()).matches()) {
         refuseComments(text.lines().toList());
       }
