@@ -147,7 +147,8 @@ public final class ClientConfig {
    * <p>Blocks while it reads the file.
    *
    * @throws UncheckedIOException if the file cannot be read
-   * @throws IllegalArgumentException if the content is invalid; see {@link #fromProperties}
+   * @throws IllegalArgumentException if the file is blank, or its content is invalid; see {@link
+   *     #fromProperties}
    * @throws IllegalStateException if the file is YAML and the library is missing
    */
   public static ClientConfig fromFile(Path file) {
@@ -179,10 +180,11 @@ public final class ClientConfig {
    * etcdctl would choose other endpoints or another login.
    *
    * <p>A password or its file applies only to a user name of the same source. Empty variables are
-   * ignored, and so are variables with other names.
+   * ignored, and so are variables with other names and those of Kubernetes' services.
    *
-   * @throws IllegalArgumentException if a value is malformed or out of bounds, or a variable that
-   *     begins with {@code CORNERSTONE_CLIENT_} is unknown. The message has the variable
+   * @throws IllegalArgumentException if a value is malformed or out of bounds, or an unknown
+   *     variable begins with {@code CORNERSTONE_CLIENT_} or is a near miss of a known one. The
+   *     message has the variable
    */
   public static ClientConfig fromEnvironment(Map<String, String> environment) {
     return ConfigReader.read(

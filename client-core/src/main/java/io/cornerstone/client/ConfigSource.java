@@ -6,8 +6,11 @@ import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.internal.text.EtcdctlVariables;
 import io.cornerstone.internal.text.FileNames;
 import io.cornerstone.internal.text.Log;
+import io.cornerstone.internal.text.Printable;
+import io.cornerstone.internal.text.Spelling;
 import io.cornerstone.internal.text.Typed;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -99,6 +102,7 @@ record ConfigSource(
     ConfigSource ours = ofOurs(environment);
     source.putAll(ofFile);
     source.putAll(ours);
+    source.refuseNearMisses(environment);
     if (!file.isEmpty() && ofFile.values.isEmpty() && !source.hasEndpoints()) {
       warnOfEmpty(FileNames.path(file));
     }
@@ -109,6 +113,41 @@ record ConfigSource(
       source.warnOfIgnored(etcdctl);
     }
     return new ConfigSource(source.values, source.labels, source.fromFile, needsTls);
+  }
+
+  /**
+   * A misspelled variable would leave its setting at the default. Scripts have their own variables
+   * beside those of etcdctl, so these count only while the setting has no value.
+   */
+  private void refuseNearMisses(Map<String, String> environment) {
+    List<String> wanted = new ArrayList<>(List.of("cornerstone.client.config"));
+    ConfigReader.NAMES.forEach(name -> wanted.add("cornerstone.client." + name));
+    Map<String, String> etcdctl = new TreeMap<>(ETCDCTL);
+    etcdctl.put(ETCDCTL_SRV, "endpoints");
+    if (ConfigReader.LOGINS.stream().noneMatch(values::containsKey)) {
+      etcdctl.putAll(Map.of(ETCDCTL_USER, "user", ETCDCTL_TOKEN, "token"));
+    } else if (comesFrom("user", ETCDCTL_USER) && !values.containsKey("password-file")) {
+      etcdctl.put(ETCDCTL_PASSWORD, "password");
+    }
+    etcdctl.forEach(
+        (variable, name) -> {
+          if (!values.containsKey(name)) {
+            wanted.add(variable.replaceFirst("_", "."));
+          }
+        });
+    environment.forEach(
+        (variable, value) -> {
+          if (isSet(value) && !variable.startsWith(OURS) && !etcdctl.containsKey(variable)) {
+            Spelling.nearest(variable, wanted).ifPresent(meant -> refuse(variable, meant));
+          }
+        });
+  }
+
+  private static void refuse(String variable, String meant) {
+    throw new IllegalArgumentException(
+        Printable.of(
+            "the variable %s is unknown; rename it to %s, or remove it"
+                .formatted(variable, meant.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_"))));
   }
 
   private boolean demandsTls(EtcdctlVariables etcdctl) {
@@ -140,7 +179,10 @@ record ConfigSource(
     ConfigSource source = new ConfigSource();
     environment.forEach(
         (variable, value) -> {
-          if (variable.startsWith(OURS) && !variable.equals(FILE) && isSet(value)) {
+          if (variable.startsWith(OURS)
+              && !variable.equals(FILE)
+              && isSet(value)
+              && !Spelling.isOfKubernetes(variable, value)) {
             String name =
                 variable.substring(OURS.length()).toLowerCase(Locale.ROOT).replace('_', '-');
             source.put(name, ConfigFile.clean(name, Typed.withoutReturn(value)), variable);

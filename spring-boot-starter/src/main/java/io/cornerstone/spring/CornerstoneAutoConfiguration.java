@@ -13,6 +13,7 @@ import io.cornerstone.spring.internal.CornerstoneProperties;
 import io.cornerstone.spring.internal.EmbeddedCheck;
 import io.cornerstone.spring.internal.EmbeddedMembers;
 import io.cornerstone.spring.internal.Instrumentation;
+import io.cornerstone.spring.internal.NearMisses;
 import io.cornerstone.spring.internal.NoServerHint;
 import io.cornerstone.spring.internal.OwnClientCheck;
 import io.cornerstone.spring.internal.PropertiesConnectionDetails;
@@ -56,9 +57,11 @@ public final class CornerstoneAutoConfiguration {
   @Bean
   @ConditionalOnBooleanProperty("cornerstone.embedded.enabled")
   EmbeddedMembers.Share cornerstoneEmbeddedMember(
-      CornerstoneProperties properties, Environment environment) {
+      CornerstoneProperties properties, ApplicationContext context) {
+    Environment environment = context.getEnvironment();
     PropertyNames.check(environment); // Before the member writes a cluster to its directory.
     EmbeddedCheck.run(environment);
+    NearMisses.refuse(context);
     return EmbeddedMembers.share(properties.embedded());
   }
 
@@ -90,7 +93,6 @@ public final class CornerstoneAutoConfiguration {
   SmartInitializingSingleton cornerstoneSettingsCheck(
       CornerstoneProperties properties, ApplicationContext context) {
     return () -> {
-      PropertyNames.warnOfNamesBelowSettings(context); // It may explain a failure below.
       if (properties.readyTimeout().isNegative()) {
         throw SetupException.invalid("cornerstone.ready-timeout", "it must not be negative");
       }
@@ -99,6 +101,9 @@ public final class CornerstoneAutoConfiguration {
       }
       if (context.containsBeanDefinition("cornerstoneClient")) {
         PropertyNames.check(context.getEnvironment());
+      }
+      NearMisses.refuse(context); // It may explain a failure below.
+      if (context.containsBeanDefinition("cornerstoneClient")) {
         var unused =
             properties.awaitCluster() == null
                 ? Clients.configOf(properties, context.getBean(CornerstoneConnectionDetails.class))
@@ -107,7 +112,6 @@ public final class CornerstoneAutoConfiguration {
       if (context.containsBeanDefinition("cornerstoneCoordinator")) {
         var unused = options(properties, context.getEnvironment());
       }
-      PropertyNames.warnOfMisspellings(context);
     };
   }
 
@@ -120,6 +124,7 @@ public final class CornerstoneAutoConfiguration {
       ApplicationContext context,
       ObjectProvider<Instrumentation> instrumentations) {
     PropertyNames.check(context.getEnvironment());
+    NearMisses.refuse(context);
     Client client;
     // The threads of a client get the loader of its creator, which can be any thread.
     try (Registration loader = Threads.useLoader(context.getClassLoader())) {

@@ -23,7 +23,7 @@ class EmbeddedSettingsIT {
       delimiter = '|',
       textBlock =
           """
-          EMBEDDED_JION=a:1 | '' | embedded.enabled=true | cornerstone.embedded.voters=1
+          EMBEDDED_JION=a:1 | '' | embedded.enabled=true | Rename it to CORNERSTONE_EMBEDDED_JOIN
           '' | '' | embedded.enabled=true | CORNERSTONE_EMBEDDED_JOIN
           '' | '' | ALONE endpoints=127.0.0.1:1 | Remove cornerstone.endpoints
           '' | '' | ALONE endpoints[0]=127.0.0.1:1 | Remove cornerstone.endpoints

@@ -13,6 +13,7 @@
  *   <li>{@code PasswordHint}: a likely typing error in a refused password.
  *   <li>{@code EtcdctlVariables}: the switches of etcdctl for TLS, and warnings of variables that
  *       work differently here.
+ *   <li>{@code Spelling}: the setting that a misspelled name was meant to be.
  *   <li>{@code GoDuration} reads durations, and {@code Durations} writes them.
  * </ul>
  *

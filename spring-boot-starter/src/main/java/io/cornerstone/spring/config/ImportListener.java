@@ -5,6 +5,7 @@ import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.spring.internal.ClusterProbe;
 import io.cornerstone.spring.internal.CornerstoneProperties;
 import io.cornerstone.spring.internal.EmbeddedCheck;
+import io.cornerstone.spring.internal.NearMisses;
 import io.cornerstone.spring.internal.NoServerHint;
 import io.cornerstone.spring.internal.PropertyNames;
 import java.time.Duration;
@@ -51,6 +52,7 @@ final class ImportListener implements ApplicationListener<ApplicationPreparedEve
       if (isEmbedded) {
         EmbeddedCheck.run(environment);
       }
+      NearMisses.refuse(environment);
       Imports imports = new Imports(environment, Decryption.of(event.getApplicationContext()));
       try (Client client = Clients.connect(binder)) {
         Duration patience = CornerstoneProperties.bind(binder).awaitCluster();

@@ -1,37 +1,27 @@
 package io.cornerstone.spring.internal;
 
-import io.cornerstone.internal.text.Log;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.BoundConfigurationProperties;
-import org.springframework.boot.context.properties.bind.BindException;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.ClassUtils;
 
 /** Finds misspelled names: with {@code cornerstone.endpoint}, a client would use the default. */
 public final class PropertyNames {
-  private static final Log LOG = Log.of(PropertyNames.class);
-
   private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("cornerstone");
 
   /** The settings of other parts of the starter, whose classes are private to their packages. */
@@ -59,17 +49,11 @@ public final class PropertyNames {
           "await-cluster",
           "ssl");
 
-  /** Why Boot binds a name to no setting. */
-  private sealed interface Mismatch {}
-
   /**
    * @param head the name up to its first unknown element
    * @param known what can stand in place of that element; groups end with {@code .*}
    */
-  private record Unknown(ConfigurationPropertyName head, List<String> known) implements Mismatch {}
-
-  /** The name continues that of a setting with a single value. */
-  private record BelowSetting(ConfigurationPropertyName setting) implements Mismatch {}
+  private record Unknown(ConfigurationPropertyName head, List<String> known) {}
 
   private PropertyNames() {}
 
@@ -79,7 +63,8 @@ public final class PropertyNames {
    */
   public static void check(Environment environment) {
     for (ConfigurationPropertyName name : names(environment)) {
-      if (adapterOf(name).isEmpty() && findMismatch(name) instanceof Unknown unknown) {
+      if (!isOfAnAdapter(name)
+          && findUnknown(name, ROOT, CornerstoneProperties.class) instanceof Unknown unknown) {
         throw new SetupException(
             "The property " + unknown.head() + " is unknown.",
             "Remove it, or use one of these: " + String.join(", ", unknown.known()) + ".");
@@ -88,76 +73,41 @@ public final class PropertyNames {
     DurationUnits.check(Binder.get(environment));
   }
 
-  /**
-   * Warns of unknown names that resemble a known one, also in the groups of the adapters. The
-   * application may read other names itself, as it does with those that its beans have bound.
-   *
-   * <p>Names that resemble a setting of the starter's client get no warning. With that client,
-   * {@link #check} refuses them. Without it, they may configure the application's own.
-   */
-  public static void warnOfMisspellings(ApplicationContext context) {
-    BoundConfigurationProperties bound = BoundConfigurationProperties.get(context);
-    Set<ConfigurationPropertyName> reported = new HashSet<>();
-    for (ConfigurationPropertyName name : names(context.getEnvironment())) {
-      boolean isBound = bound != null && bound.get(name) != null;
-      if (findMismatch(name) instanceof Unknown unknown
-          && !isBound
-          && reported.add(unknown.head())) {
-        ConfigurationPropertyName head = unknown.head();
-        Spelling.nearest(head.getLastElement(Form.UNIFORM), unknown.known())
-            .map(nearest -> head.getParent() + "." + nearest)
-            .filter(meant -> !isOfOurClient(meant))
-            .ifPresent(
-                meant ->
-                    LOG.warn(
-                        "the starter ignores the unknown property {}; did you mean {}?",
-                        head,
-                        meant));
+  /** Returns the types of all settings, also those of the adapters, by their whole names. */
+  static Map<String, Class<?>> settings() {
+    Map<String, Class<?>> settings = new TreeMap<>();
+    addSettings(ROOT, CornerstoneProperties.class, settings);
+    ADAPTERS.forEach(
+        (adapter, type) -> {
+          ClassLoader loader = PropertyNames.class.getClassLoader();
+          // A shrunk application may lack the classes of an adapter that is off.
+          if (ClassUtils.isPresent(type, loader)) {
+            addSettings(ROOT.append(adapter), ClassUtils.resolveClassName(type, loader), settings);
+          }
+        });
+    return settings;
+  }
+
+  private static void addSettings(
+      ConfigurationPropertyName group, Class<?> type, Map<String, Class<?>> settings) {
+    for (RecordComponent component : type.getRecordComponents()) {
+      ConfigurationPropertyName name = group.append(wordOf(component));
+      if (component.getType().isRecord()) {
+        addSettings(name, component.getType(), settings);
+      } else {
+        settings.put(name.toString(), component.getType());
       }
     }
   }
 
-  /**
-   * Warns of names below a setting that is no list, map or group, such as {@code
-   * cornerstone.password.file}. Boot ignores them, so a protection can be off. Leaves out names
-   * that the application has bound, and those of an embedded member or a client that the starter
-   * does not create.
-   */
-  public static void warnOfNamesBelowSettings(ApplicationContext context) {
-    BoundConfigurationProperties bound = BoundConfigurationProperties.get(context);
-    boolean hasMember = CornerstoneProperties.of(context).embedded().enabled();
-    boolean hasOurClient = context.containsBeanDefinition("cornerstoneClient");
-    for (ConfigurationPropertyName name : new LinkedHashSet<>(names(context.getEnvironment()))) {
-      if (findMismatch(name) instanceof BelowSetting below
-          && (bound == null || bound.get(name) == null)
-          && !resolvesToNothing(context.getEnvironment(), name)
-          && (hasMember || !ROOT.append("embedded").isAncestorOf(name))
-          && (hasOurClient || !isOfOurClient(below.setting().toString()))) {
-        LOG.warn(
-            "the starter ignores the property {}, because {} takes a single value and has no properties below it",
-            name,
-            below.setting());
-      }
-    }
-  }
-
-  /** Whether the value is a placeholder with an empty result, such as {@code ${FILE:}}. */
-  private static boolean resolvesToNothing(
-      Environment environment, ConfigurationPropertyName name) {
-    try {
-      return Binder.get(environment).bind(name, Bindable.of(String.class)).orElse("").isBlank();
-    } catch (BindException e) {
-      return false; // Nothing reads this property, so a wrong placeholder must not fail the start.
-    }
-  }
-
-  private static boolean isOfOurClient(String name) {
+  /** Whether only the starter's own client uses a setting. */
+  static boolean isOfOurClient(String name) {
     return OF_OUR_CLIENT.stream().anyMatch(own -> (name + ".").startsWith(ROOT + "." + own + "."));
   }
 
   /**
    * Returns the names below the root. System properties and environment variables are left out,
-   * since the test kit and the program have other names there.
+   * since the test kit and the program have other names there. {@link NearMisses} checks them.
    */
   private static List<ConfigurationPropertyName> names(Environment environment) {
     List<ConfigurationPropertyName> found = new ArrayList<>();
@@ -173,38 +123,24 @@ public final class PropertyNames {
     return found;
   }
 
-  private static Optional<String> adapterOf(ConfigurationPropertyName name) {
-    return ADAPTERS.keySet().stream()
-        .filter(adapter -> ROOT.append(adapter).isAncestorOf(name))
-        .findFirst();
+  private static boolean isOfAnAdapter(ConfigurationPropertyName name) {
+    return ADAPTERS.keySet().stream().anyMatch(adapter -> ROOT.append(adapter).isAncestorOf(name));
   }
 
-  private static @Nullable Mismatch findMismatch(ConfigurationPropertyName name) {
-    String adapter = adapterOf(name).orElse(null);
-    if (adapter == null) {
-      return findMismatch(name, ROOT, CornerstoneProperties.class);
-    }
-    try {
-      return findMismatch(name, ROOT.append(adapter), Class.forName(ADAPTERS.get(adapter)));
-    } catch (ClassNotFoundException e) {
-      return null; // A shrunk application may lack the classes of an adapter that is off.
-    }
+  private static String wordOf(RecordComponent component) {
+    return component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
   }
 
-  private static @Nullable Mismatch findMismatch(
+  private static @Nullable Unknown findUnknown(
       ConfigurationPropertyName name, ConfigurationPropertyName group, Class<?> settings) {
     ConfigurationPropertyName head = name.chop(group.getNumberOfElements() + 1);
     List<String> known = new ArrayList<>();
     for (RecordComponent component : settings.getRecordComponents()) {
-      String word = component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
+      String word = wordOf(component);
       boolean isGroup = component.getType().isRecord();
       ConfigurationPropertyName setting = group.append(word);
       if (setting.equals(head) && !(isGroup && head.equals(name))) {
-        if (isGroup) {
-          return findMismatch(name, head, component.getType());
-        }
-        boolean hasElements = component.getType() == List.class || component.getType() == Map.class;
-        return hasElements || head.equals(name) ? null : new BelowSetting(setting);
+        return isGroup ? findUnknown(name, head, component.getType()) : null;
       }
       known.add(isGroup ? word + ".*" : word);
     }

@@ -447,6 +447,12 @@ class ImportIT {
   }
 
   @Test
+  void importsNothingWithANameBelowASetting() {
+    assertThatThrownBy(() -> start("cornerstone:missing", "cornerstone.ssl.bundle.name=etcd"))
+        .hasMessageContaining("cornerstone.ssl.bundle takes a single value");
+  }
+
+  @Test
   void startsNoMemberWithAMisspelledName(@TempDir Path data) {
     assertThatThrownBy(
             () ->
