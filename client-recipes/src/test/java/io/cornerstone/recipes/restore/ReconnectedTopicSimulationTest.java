@@ -226,6 +226,7 @@ class ReconnectedTopicSimulationTest {
   void aSubscriptionEndsIfItHasMissedAMessage(boolean hasRevision) {
     run(
         scene -> {
+          scene.writeElsewhere(10);
           var unused =
               hasRevision ? scene.topic.subscribeFrom(2, scene) : scene.topic.subscribe(scene);
           scene.world.advance(SETTLED);
@@ -235,7 +236,9 @@ class ReconnectedTopicSimulationTest {
           assertThat(scene.calls).isEmpty();
 
           scene.wipeAndPublish("new");
-          assertThat(scene.calls).containsExactly("another history");
+          // A watcher passes over revisions only if the server has reported its progress.
+          String orIfNotPassed = hasRevision ? "new" : "another history";
+          assertThat(scene.calls).singleElement().isIn("another history", orIfNotPassed);
         });
   }
 
