@@ -2,6 +2,7 @@ package io.cornerstone.cli.flags;
 
 import io.cornerstone.internal.text.FileNames;
 import io.cornerstone.internal.text.TextFile;
+import io.cornerstone.internal.text.Typed;
 import io.cornerstone.internal.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -46,12 +47,21 @@ public final class ConfigFile {
   /**
    * Reads the file and checks all values.
    *
-   * @throws BadUsageException if the file cannot be read or a value is not allowed
+   * @throws BadUsageException if the file cannot be read or is blank, or a value is not allowed
    */
   public static FlagValues read(FlagTable table, String file) {
     try {
       Path path = FileNames.path(file);
-      return parse(table, TextFile.read(path), "configuration file " + file);
+      String text = TextFile.read(path);
+      String title = "configuration file " + file;
+      if (Typed.strip(text).isEmpty()) {
+        // With the defaults, a member would start a new, empty cluster beside its own.
+        throw new BadUsageException(
+            title
+                + ": it is blank; write the settings into it, or the line \"# defaults\" if it"
+                + " needs none");
+      }
+      return parse(table, text, title);
     } catch (NoSuchFileException e) {
       throw new BadUsageException("open " + file + ": no such file or directory");
     } catch (TextFile.EncodingException | TextFile.TooLargeException e) {

@@ -280,6 +280,20 @@ class ConfigFileTest {
     assertThat(values.get(MemberFlags.NAME)).isEqualTo("a");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\n", " \t\r\n", "\uFEFF"})
+  void refusesABlankFile(String text) {
+    assertThatThrownBy(() -> readFile(text, Map.of(), "--data-dir=data"))
+        .isInstanceOf(BadUsageException.class)
+        .hasMessageContainingAll("etcd.yml", "is blank", "# defaults");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"# defaults", "{}"})
+  void aFileCanAskForTheDefaults(String text) throws IOException {
+    assertThat(readFile(text, Map.of()).given()).isEmpty();
+  }
+
   @Test
   void reportsAFileThatCannotBeRead() {
     assertThatThrownBy(
