@@ -100,10 +100,13 @@ class BurstSimulationTest {
           } else {
             leader.pause(Duration.ofSeconds(30));
           }
+          // Answers come in batches of up to hundreds, and each adds a place to a window.
+          world.advance(Duration.ofMillis(100));
+          int addedPlaces = burst.succeeded();
           world.await("the end of the burst", burst::isOver);
 
-          // Answers that are under way widen the windows, and a silent member can get a second one.
-          assertThat(burst.unknown()).isBetween(1, 3 * 2 * WINDOW + TESTS_OF_SILENCE);
+          // Each member has one window, and some get another while the leader is replaced.
+          assertThat(burst.unknown()).isBetween(1, 5 * WINDOW + addedPlaces);
           assertThat(burst.succeeded()).isEqualTo(2_000 - burst.unknown());
         });
   }
