@@ -106,7 +106,8 @@ class BurstSimulationTest {
           world.await("the end of the burst", burst::isOver);
 
           // Each member has one window, and some get another while the leader is replaced.
-          assertThat(burst.unknown()).isBetween(1, 5 * WINDOW + addedPlaces);
+          // A leader can be killed between two batches, with no write under way.
+          assertThat(burst.unknown()).isBetween(isKilled ? 0 : 1, 5 * WINDOW + addedPlaces);
           assertThat(burst.succeeded()).isEqualTo(2_000 - burst.unknown());
         });
   }
