@@ -258,7 +258,8 @@ class BurstSimulationTest {
           SimulatedCluster cluster = world.cluster(1);
           Client client = connect(world, cluster);
           Duration ttl = Duration.ofSeconds(4);
-          Duration sync = Duration.ofSeconds(1);
+          // A grant can wait for three of these, and is repeated after half of its timeout.
+          Duration sync = Duration.ofMillis(700);
           Burst ahead = new Burst(2_500, i -> client.leases().grant(Duration.ofMinutes(1)));
           Burst last = new Burst(1, i -> client.leases().grantAndKeepAlive(ttl, _ -> {}));
 
