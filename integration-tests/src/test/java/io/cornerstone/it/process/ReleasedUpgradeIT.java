@@ -64,6 +64,25 @@ class ReleasedUpgradeIT {
 
   @Test
   @Tag("long")
+  void noLockIsLostUnderLoad() throws IOException {
+    try (ProcessCluster cluster = ProcessCluster.start(selecting(Released.orSkip()), 3);
+        WritingClient client = WritingClient.start("k/", cluster.endpoints());
+        HeldLock lock =
+            new HeldLock(
+                ClientConfig.DEFAULT.withEndpoints(
+                    cluster.endpoints().stream().map(URI::toString).toList()))) {
+      for (ServerProcess member : cluster.members()) {
+        replace(member, Target.checkoutJar(), client);
+        lock.assertHeldAt(member.clientUrl().toString());
+      }
+      lock.assertPassesOn();
+      client.close();
+      Agreement.assertEveryMemberHas(cluster, client.acknowledged());
+    }
+  }
+
+  @Test
+  @Tag("long")
   void noLockIsLostWithMutualTls() throws IOException {
     ClientConfig config = ClientConfig.DEFAULT.withTls(TestCertificates.client("application"));
     try (ProcessCluster cluster =
