@@ -111,12 +111,15 @@ class YearSimulationTest {
     fromStart.close();
     long compacted = end instanceof WatchEnd.Compacted gone ? gone.compactRevision() : 0;
     // The open segment of the store counts its commit marks and ended leases until it is rewritten.
-    world.await(operator.maintenance().defragment(operator.config().endpoints().get(0)));
+    // A rewrite that a compaction overtakes leaves waste, which cannot happen twice in a row.
+    long bytes = Math.min(rewrittenBytes(world, operator), rewrittenBytes(world, operator));
     return new Size(
-        all.count(),
-        all.revision() - compacted,
-        world.await(operator.maintenance().status()).storage().sizeBytes(),
-        Reachable.from(steady.coordinator()));
+        all.count(), all.revision() - compacted, bytes, Reachable.from(steady.coordinator()));
+  }
+
+  private static long rewrittenBytes(World world, Client operator) {
+    world.await(operator.maintenance().defragment(operator.config().endpoints().get(0)));
+    return world.await(operator.maintenance().status()).storage().sizeBytes();
   }
 
   /**
