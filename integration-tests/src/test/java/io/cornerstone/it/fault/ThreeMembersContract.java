@@ -16,6 +16,7 @@ import io.cornerstone.testkit.fault.Direction;
 import io.cornerstone.testkit.fault.FaultProxy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -108,6 +109,7 @@ abstract class ThreeMembersContract {
                 ClientConfig.DEFAULT.withEndpoints(
                     List.of(two.get(0), two.get(1), proxy.endpoint())))) {
       put(client, PATIENT, 6);
+      awaitAnswersOfAllMembers(client);
       proxy.stall(Direction.TO_CLIENT);
       put(client, Duration.ofSeconds(5), 60);
       assertThat(acknowledged).hasSize(6 + 59);
@@ -122,6 +124,18 @@ abstract class ThreeMembersContract {
             return !isAvoided(client, proxy);
           });
     }
+  }
+
+  /** An endpoint gets no calls until it has named its cluster. */
+  private static void awaitAnswersOfAllMembers(Client client) {
+    Set<Long> members = new HashSet<>();
+    Polling.await(
+        PATIENT,
+        "an answer of each member",
+        () -> {
+          members.add(await(client.kv().withTimeout(PATIENT).get("none")).header().memberId());
+          return members.size() == 3;
+        });
   }
 
   private static boolean isAvoided(Client client, FaultProxy proxy) {
