@@ -7,10 +7,11 @@ import io.cornerstone.cli.ctl.run.Console;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.Pipe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs {@code ctl} in this JVM, with its own streams, against one server. */
 final class CtlInProcess {
-  private static final int PIPE_BYTES = 1 << 16;
 
   private final String endpoint;
 
@@ -68,16 +68,18 @@ final class CtlInProcess {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final PipedOutputStream keyboard = new PipedOutputStream();
+    // A piped stream refuses writes whenever the thread of the last read has ended.
+    private final Pipe keyboard;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final Console console;
     private final CompletableFuture<Integer> exitCode;
 
     private Running(List<String> command, boolean hasReader) {
       try {
+        keyboard = Pipe.open();
         console =
             Console.of(
-                new PipedInputStream(keyboard, PIPE_BYTES),
+                Channels.newInputStream(keyboard.source()),
                 new PrintStream(hasReader ? out : new PipedOutputStream(), true, UTF_8),
                 new PrintStream(err, true, UTF_8),
                 Map.of());
@@ -90,8 +92,7 @@ final class CtlInProcess {
     /** Writes to the input of the command. */
     void type(String input) {
       try {
-        keyboard.write(input.getBytes(UTF_8));
-        keyboard.flush();
+        Channels.newOutputStream(keyboard.sink()).write(input.getBytes(UTF_8));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -132,7 +133,8 @@ final class CtlInProcess {
     public void close() {
       console.requestStop();
       try {
-        keyboard.close();
+        keyboard.sink().close();
+        keyboard.source().close();
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
