@@ -8,6 +8,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.KeyRange;
+import io.cornerstone.client.internal.GrpcClient;
 import io.cornerstone.client.kv.DeleteOptions;
 import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.kv.PutOptions;
@@ -112,7 +113,8 @@ class LargeTxnResultIT {
     commit(roomy, txn).join(); // Its revision exists in both clusters.
     List<String> both =
         Stream.of(roomyServer, smallServer).map(one -> one.clientUrls().get(0).toString()).toList();
-    try (Client mixed = Client.connect(PATIENT.withEndpoints(both))) {
+    // As if the second endpoint had changed its cluster after the client's question.
+    try (Client mixed = GrpcClient.startForAnyCluster(PATIENT.withEndpoints(both))) {
       // The first answer decides on the cluster. The next call goes to the other endpoint.
       assertThat(mixed.kv().get("other").join().first().orElseThrow().value().utf8())
           .isEqualTo("new");
