@@ -102,12 +102,19 @@ final class LoneMember {
   }
 
   CompletableFuture<Outcome> put(String key, String value) {
-    return propose(
-        CommandKind.PUT,
-        PutRequest.newBuilder()
-            .setKey(KvClient.bytes(key))
-            .setValue(KvClient.bytes(value))
-            .build());
+    return propose(CommandKind.PUT, putOf(key, value));
+  }
+
+  /** As {@link #put}, but no time passes. */
+  void beginPut(String key, String value) {
+    var unused = running.propose(CommandKind.PUT, putOf(key, value), Identity.NONE);
+  }
+
+  private static PutRequest putOf(String key, String value) {
+    return PutRequest.newBuilder()
+        .setKey(KvClient.bytes(key))
+        .setValue(KvClient.bytes(value))
+        .build();
   }
 
   /** Starts a linearizable read of one key. */

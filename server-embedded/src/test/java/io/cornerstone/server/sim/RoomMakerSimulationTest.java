@@ -7,6 +7,7 @@ import io.cornerstone.server.member.MemberTuning;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What a member does by itself after one write has found no room. */
@@ -87,6 +88,23 @@ class RoomMakerSimulationTest {
 
     assertThat(lone.running().alarms()).isEmpty();
     assertThat(lone.running().compactRevision()).isGreaterThan(3 * 65L);
+  }
+
+  @Test
+  void writesThatArriveWhileRoomIsMadeRaiseNoAlarm() {
+    write(2);
+    long roomBytes = 5L * VALUE.length();
+
+    CompletableFuture<Void> begun =
+        lone.running()
+            .makeRoom(QUOTA - roomBytes)
+            .thenRun(() -> IntStream.range(0, 200).forEach(_ -> lone.beginPut("key0", VALUE)));
+    lone.run(60_000);
+
+    assertThat(begun).isCompleted();
+    assertThat(lone.running().compactRevision()).isGreaterThanOrEqualTo(65);
+    assertThat(lone.running().storeBytes()).as("with their history").isGreaterThan(roomBytes);
+    assertThat(lone.running().alarms()).isEmpty();
   }
 
   private void repeatAmidSmallWrites(long cost) {
