@@ -76,13 +76,16 @@ public final class TestCluster implements AutoCloseable {
     this.config = config;
     this.group = group;
     this.members = new CopyOnWriteArrayList<>(group.members());
-    this.probe =
-        new StatusProbe(
-            () -> config.adminConfig(members.stream().map(TestMember::ownEndpoint).toList()));
+    this.probe = newProbe();
     this.faults = new Faults(this, lanes, log);
     this.time = new ClusterTime(this, group instanceof JvmMembers jvm ? jvm.world() : null);
     members.forEach(this::adopt);
     log.publish(endpoints());
+  }
+
+  private StatusProbe newProbe() {
+    return new StatusProbe(
+        () -> config.adminConfig(members.stream().map(TestMember::ownEndpoint).toList()));
   }
 
   /** Like {@link #start(TestClusterConfig)}, with default settings. */
@@ -122,6 +125,7 @@ public final class TestCluster implements AutoCloseable {
     ClientTap.install();
     TestCluster cluster = started(config.withBackend(config.backend()));
     try {
+      cluster.warmUp();
       cluster.protect();
       return cluster;
     } catch (RuntimeException e) {
@@ -140,6 +144,18 @@ public final class TestCluster implements AutoCloseable {
       return ofEndpoints(settled, running.endpoints());
     }
     return inJvm(settled);
+  }
+
+  /**
+   * Makes a call, since members outside this JVM load none of gRPC's classes here. On a busy
+   * machine, that takes longer than the client of the first test would wait.
+   */
+  private void warmUp() {
+    if (group instanceof ProcessMembers || group instanceof ContainerMembers) {
+      try (StatusProbe first = newProbe()) {
+        first.ask(List.of(members.getFirst()), PATIENCE);
+      }
+    }
   }
 
   /** Switches access control on if the test needs it. The cluster must be new. */
