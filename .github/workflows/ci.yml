@@ -19,7 +19,7 @@ env:
   MAVEN_VERSION: 3.10.3
 
 jobs:
-  # The long run takes hours, so each of its steps gets a job.
+  # Each step of .ci/run gets a job.
   plan:
     runs-on: ubuntu-24.04
     outputs:
@@ -30,11 +30,15 @@ jobs:
         env:
           STEPS: ${{ github.event_name == 'schedule' && 'long' || inputs.steps }}
         run: |
-          long_steps=()
+          ci_steps=() gate_steps=() long_steps=()
           source .ci/steps
-          jobs=("$STEPS")
-          # The step containers needs an engine, so it has the last job of this file.
-          [[ $STEPS != long ]] || mapfile -t jobs < <(printf '%s\n' "${long_steps[@]}" | grep -vx containers)
+          case $STEPS in
+            '') jobs=("${ci_steps[@]}") ;;
+            gate) jobs=("${gate_steps[@]}") ;;
+            # The step containers needs an engine, so it has the last job of this file.
+            long) mapfile -t jobs < <(printf '%s\n' "${long_steps[@]}" | grep -vx containers) ;;
+            *) read -ra jobs <<<"$STEPS" ;;
+          esac
           echo "steps=$(jq -cn '$ARGS.positional' --args "${jobs[@]}")" >>"$GITHUB_OUTPUT"
 
   run:
@@ -42,7 +46,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        steps: ${{ fromJSON(needs.plan.outputs.steps) }}
+        step: ${{ fromJSON(needs.plan.outputs.steps) }}
     runs-on: ubuntu-24.04
     # The script installs Debian's packages: Ubuntu's Chromium is a snap, and its etcd has another version.
     # Python comes with the image, since the builds of setup-python for this runner need a newer glibc than Debian 12's.
@@ -82,14 +86,13 @@ jobs:
         shell: bash
         env:
           FAIL_ON_SKIP: 1
-          STEPS: ${{ matrix.steps }}
+          STEP: ${{ matrix.step }}
         run: |
           git config --global --add safe.directory "$PWD"
           export NEWEST_JRE=$JAVA_HOME_27_X64
           # In a container, Java's home folder is not the one that the cache restores.
           mkdir -p "$HOME/.m2" && ln -sT "$HOME/.m2" ~root/.m2
-          read -ra steps <<<"$STEPS"
-          .ci/run "${steps[@]}"
+          .ci/run "$STEP"
       - if: failure() || cancelled()
         uses: actions/upload-artifact@v7
         with:
