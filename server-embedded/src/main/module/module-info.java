@@ -31,6 +31,8 @@ module io.cornerstone.server {
   exports io.cornerstone.server.boot to
       io.cornerstone.spring,
       io.cornerstone.testkit;
+  exports io.cornerstone.server.boot.runtime to
+      io.cornerstone.testkit;
   exports io.cornerstone.server.datadir to
       io.cornerstone.testkit;
   exports io.cornerstone.server.env to
@@ -67,6 +69,7 @@ module io.cornerstone.server {
   opens io.cornerstone.server.auth;
   opens io.cornerstone.server.backup;
   opens io.cornerstone.server.boot;
+  opens io.cornerstone.server.boot.runtime;
   opens io.cornerstone.server.datadir;
   opens io.cornerstone.server.env;
   opens io.cornerstone.server.member;

@@ -3,7 +3,7 @@ package io.cornerstone.server;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
-import io.cornerstone.server.boot.InstanceRun;
+import io.cornerstone.server.boot.instance.InstanceRun;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -6,7 +6,7 @@ import io.cornerstone.internal.environment.LastingData;
 import io.cornerstone.server.boot.LocalClients;
 import io.cornerstone.server.boot.ServerAccess;
 import io.cornerstone.server.boot.ServerRun;
-import io.cornerstone.server.boot.ServerSeams;
+import io.cornerstone.server.boot.runtime.ServerSeams;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

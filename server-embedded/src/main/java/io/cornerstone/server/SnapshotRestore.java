@@ -1,6 +1,6 @@
 package io.cornerstone.server;
 
-import io.cornerstone.server.boot.SnapshotImport;
+import io.cornerstone.server.boot.firststart.SnapshotImport;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

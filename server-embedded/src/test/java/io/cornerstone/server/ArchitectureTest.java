@@ -288,7 +288,8 @@ class ArchitectureTest {
         .resideInAPackage(SERVER)
         .should()
         .dependOnClassesThat(
-            resideInAPackage(SERVER + "..").and(not(resideInAnyPackage(SERVER, SERVER + ".boot"))))
+            resideInAPackage(SERVER + "..")
+                .and(not(resideInAnyPackage(SERVER, SERVER + ".boot.."))))
         .check(CLASSES);
   }
 
@@ -321,12 +322,62 @@ class ArchitectureTest {
   }
 
   @Test
+  void thePartsOfBootUseOnlyThoseBelowThem() {
+    fromTopToBottom(
+        "boot.instance",
+        "boot",
+        "boot.report",
+        "boot.credentials",
+        "boot.firststart",
+        "boot.port",
+        "boot.runtime");
+  }
+
+  @Test
+  void thePartsOfTheAutopilotUseOnlyThoseBelowThem() {
+    fromTopToBottom(
+        "autopilot",
+        "autopilot.splitbrain",
+        "autopilot.recovery",
+        "autopilot.forming",
+        "autopilot.rank",
+        "autopilot.local",
+        "autopilot.voters",
+        "autopilot.discovery",
+        "autopilot.report",
+        "autopilot.state",
+        "autopilot.cluster");
+  }
+
+  /** Checks that these are all packages of one layer, and that none uses an earlier one. */
+  private static void fromTopToBottom(String... names) {
+    final String[] packages =
+        Arrays.stream(names).map(name -> SERVER + "." + name).toArray(String[]::new);
+    classes()
+        .that()
+        .resideInAPackage(SERVER + "." + names[0].replaceFirst("\\..*", "") + "..")
+        .should()
+        .resideInAnyPackage(packages)
+        .check(CLASSES);
+    for (int i = 1; i < packages.length; i++) {
+      noClasses()
+          .that()
+          .resideInAPackage(packages[i])
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(Arrays.copyOf(packages, i))
+          .check(CLASSES);
+    }
+  }
+
+  @Test
   void ofTheClientAMemberUsesTheProtocolAndTheSharedReadersAlone() {
     noClasses()
         .that()
         .resideInAPackage(SERVER + "..")
         .and()
-        .resideOutsideOfPackages(SERVER, SERVER + ".boot") // They hand out clients.
+        .resideOutsideOfPackages(
+            SERVER, SERVER + ".boot", SERVER + ".boot.instance") // They hand out clients.
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.cornerstone.client..", "io.cornerstone.internal.yaml")

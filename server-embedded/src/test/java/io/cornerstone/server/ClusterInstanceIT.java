@@ -8,7 +8,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.TlsFiles;
-import io.cornerstone.server.boot.RecoveryCall;
+import io.cornerstone.server.boot.instance.RecoveryCall;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

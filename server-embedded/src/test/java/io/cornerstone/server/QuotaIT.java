@@ -11,7 +11,7 @@ import io.cornerstone.protocol.wire.CompactionRequest;
 import io.cornerstone.protocol.wire.DeleteRangeRequest;
 import io.cornerstone.server.boot.LocalClients;
 import io.cornerstone.server.boot.ServerRun;
-import io.cornerstone.server.boot.ServerSeams;
+import io.cornerstone.server.boot.runtime.ServerSeams;
 import io.cornerstone.server.mvcc.Engine;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.protocol.wire.CompactionRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.boot.ServerRun;
-import io.cornerstone.server.boot.ServerSeams;
+import io.cornerstone.server.boot.runtime.ServerSeams;
 import io.cornerstone.server.datadir.OfflineStore;
 import io.cornerstone.server.env.FileDisk;
 import io.cornerstone.server.peer.PeerIdentity;

@@ -15,7 +15,7 @@ import io.cornerstone.cli.settings.ServerSettings;
 import io.cornerstone.server.JoinConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
-import io.cornerstone.server.boot.RecoveryCall;
+import io.cornerstone.server.boot.instance.RecoveryCall;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;

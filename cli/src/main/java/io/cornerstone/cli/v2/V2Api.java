@@ -14,7 +14,7 @@ import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.boot.ServerAccess;
 import io.cornerstone.server.boot.ServerRun;
-import io.cornerstone.server.boot.ServerSeams;
+import io.cornerstone.server.boot.runtime.ServerSeams;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.http.HttpCall;

@@ -13,7 +13,7 @@ import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.Waits;
 import io.cornerstone.server.boot.ServerRun;
-import io.cornerstone.server.boot.ServerSeams;
+import io.cornerstone.server.boot.runtime.ServerSeams;
 import io.cornerstone.server.http.HttpExtension;
 import io.cornerstone.server.http.HttpExtension.Host;
 import io.cornerstone.server.member.MemberApi;

@@ -2,7 +2,7 @@ package io.cornerstone.testkit.seam;
 
 import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.server.boot.ServerRun;
-import io.cornerstone.server.boot.ServerSeams;
+import io.cornerstone.server.boot.runtime.ServerSeams;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.FileDisk;

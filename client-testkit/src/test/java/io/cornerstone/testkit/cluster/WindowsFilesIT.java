@@ -13,7 +13,7 @@ import io.cornerstone.server.EmbeddedServer;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.SnapshotRestore;
 import io.cornerstone.server.boot.ServerRun;
-import io.cornerstone.server.boot.ServerSeams;
+import io.cornerstone.server.boot.runtime.ServerSeams;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.testkit.host.MemberAddress;
 import java.io.IOException;

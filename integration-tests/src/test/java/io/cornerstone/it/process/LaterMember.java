@@ -3,7 +3,7 @@ package io.cornerstone.it.process;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.boot.ServerRun;
-import io.cornerstone.server.boot.ServerSeams;
+import io.cornerstone.server.boot.runtime.ServerSeams;
 import io.cornerstone.server.version.Program;
 import java.util.concurrent.TimeUnit;
 

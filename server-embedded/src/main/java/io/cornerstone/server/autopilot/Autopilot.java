@@ -1,6 +1,41 @@
 package io.cornerstone.server.autopilot;
 
-import io.cornerstone.server.autopilot.LeaderReply.Standing;
+import io.cornerstone.server.autopilot.cluster.LogEnd;
+import io.cornerstone.server.autopilot.cluster.MemberInfo;
+import io.cornerstone.server.autopilot.cluster.Timing;
+import io.cornerstone.server.autopilot.discovery.Contacts;
+import io.cornerstone.server.autopilot.discovery.LeaderLink;
+import io.cornerstone.server.autopilot.discovery.Poller;
+import io.cornerstone.server.autopilot.discovery.Seeds;
+import io.cornerstone.server.autopilot.discovery.Surroundings;
+import io.cornerstone.server.autopilot.discovery.Survey;
+import io.cornerstone.server.autopilot.forming.Binding;
+import io.cornerstone.server.autopilot.forming.Forming;
+import io.cornerstone.server.autopilot.forming.Verdicts;
+import io.cornerstone.server.autopilot.local.Affiliation;
+import io.cornerstone.server.autopilot.local.Effects;
+import io.cornerstone.server.autopilot.local.InstanceStatus;
+import io.cornerstone.server.autopilot.local.MemberStatus;
+import io.cornerstone.server.autopilot.local.Notices;
+import io.cornerstone.server.autopilot.rank.Seniority;
+import io.cornerstone.server.autopilot.recovery.Diagnosis;
+import io.cornerstone.server.autopilot.recovery.Recovery;
+import io.cornerstone.server.autopilot.recovery.RecoveryRequest;
+import io.cornerstone.server.autopilot.report.LeaderReply;
+import io.cornerstone.server.autopilot.report.LeaderReply.Standing;
+import io.cornerstone.server.autopilot.report.News;
+import io.cornerstone.server.autopilot.report.Profile;
+import io.cornerstone.server.autopilot.report.Rank;
+import io.cornerstone.server.autopilot.report.Report;
+import io.cornerstone.server.autopilot.splitbrain.Rivalry;
+import io.cornerstone.server.autopilot.state.BootstrapConfig;
+import io.cornerstone.server.autopilot.state.PaxosRequest;
+import io.cornerstone.server.autopilot.state.Phase;
+import io.cornerstone.server.autopilot.state.Stored;
+import io.cornerstone.server.autopilot.voters.Change;
+import io.cornerstone.server.autopilot.voters.LeaderView;
+import io.cornerstone.server.autopilot.voters.MembershipPlanner;
+import io.cornerstone.server.autopilot.voters.Roster;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It exchanges reports, follows the leader, and passes the rest to its parts: {@link Binding}
  * chooses the cluster, {@link MembershipPlanner} changes the members while this instance leads,
- * {@link Recovery} overcomes a lost majority, {@link Meetings} settles which of two clusters goes
+ * {@link Recovery} overcomes a lost majority, {@code Meetings} settles which of two clusters goes
  * on, and {@link Departure} ends the instance. {@link Phase} lists the transitions.
  */
 public final class Autopilot {

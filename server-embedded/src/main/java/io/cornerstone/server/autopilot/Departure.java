@@ -1,5 +1,15 @@
 package io.cornerstone.server.autopilot;
 
+import io.cornerstone.server.autopilot.cluster.MemberInfo;
+import io.cornerstone.server.autopilot.cluster.Timing;
+import io.cornerstone.server.autopilot.discovery.Contacts;
+import io.cornerstone.server.autopilot.discovery.LeaderLink;
+import io.cornerstone.server.autopilot.discovery.Surroundings;
+import io.cornerstone.server.autopilot.forming.Binding;
+import io.cornerstone.server.autopilot.local.Affiliation;
+import io.cornerstone.server.autopilot.local.Effects;
+import io.cornerstone.server.autopilot.report.Report;
+import io.cornerstone.server.autopilot.state.Phase;
 import java.util.List;
 
 /**

@@ -1,6 +1,13 @@
 package io.cornerstone.server.autopilot;
 
-import io.cornerstone.server.autopilot.LeaderReply.Standing;
+import io.cornerstone.server.autopilot.discovery.LeaderLink;
+import io.cornerstone.server.autopilot.local.Affiliation;
+import io.cornerstone.server.autopilot.local.Effects;
+import io.cornerstone.server.autopilot.local.InstanceStatus;
+import io.cornerstone.server.autopilot.local.MemberStatus;
+import io.cornerstone.server.autopilot.report.LeaderReply.Standing;
+import io.cornerstone.server.autopilot.report.Report;
+import io.cornerstone.server.autopilot.state.Phase;
 
 /** Decides when an instance is ready, and explains why it is not. */
 final class Readiness {

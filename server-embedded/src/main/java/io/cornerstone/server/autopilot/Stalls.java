@@ -1,5 +1,9 @@
 package io.cornerstone.server.autopilot;
 
+import io.cornerstone.server.autopilot.cluster.Timing;
+import io.cornerstone.server.autopilot.local.MemberStatus;
+import io.cornerstone.server.autopilot.report.Fitness;
+
 /**
  * Records the stalls of an instance's own members. Each member that is removed during a stall
  * doubles the instance's probation. So votes do not circle among instances whose disks are all

@@ -4,6 +4,7 @@ import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.TlsConfig;
+import io.cornerstone.server.boot.credentials.TlsSetup;
 import io.cornerstone.server.instance.SeedLookup;
 import java.net.URI;
 import java.util.ArrayList;
@@ -23,13 +24,13 @@ import java.util.stream.Stream;
  * @param metricsUrls further URLs with the same rules, which may be plain since they serve no keys
  * @param verifiesMembers whether the CA also verifies the members that this one calls
  */
-record CallerRules(
+public record CallerRules(
     TlsConfig tls,
     PortNames names,
     List<URI> urls,
     List<URI> metricsUrls,
     boolean verifiesMembers) {
-  static CallerRules ofClients(ServerConfig config) {
+  public static CallerRules ofClients(ServerConfig config) {
     final ListenerConfig on = config.listeners();
     return new CallerRules(
         config.clientTls(),
@@ -137,7 +138,7 @@ record CallerRules(
     return url.getScheme().startsWith("unix") || SeedLookup.isLoopback(Endpoints.requireHost(url));
   }
 
-  boolean hasCa() {
+  public boolean hasCa() {
     return TlsSetup.trusted(tls) != null;
   }
 

@@ -4,6 +4,11 @@ import io.cornerstone.client.internal.local.LocalPort;
 import io.cornerstone.server.LimitConfig;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.boot.port.Lazy;
+import io.cornerstone.server.boot.port.Port;
+import io.cornerstone.server.boot.port.PortSecurity;
+import io.cornerstone.server.boot.runtime.CloseableStack;
+import io.cornerstone.server.boot.runtime.ServerSeams;
 import io.cornerstone.server.env.ClientMemory;
 import io.cornerstone.server.env.ClientMemory.Use;
 import io.cornerstone.server.env.Scheduler;
@@ -46,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * The listeners for clients and for metrics. The client URLs serve gRPC, and also HTTP unless
  * separate URLs for HTTP are configured.
  */
-final class ClientPorts {
+public final class ClientPorts {
   private final ServerConfig config;
   private final EventLoops loops;
   private final Optional<TlsAcceptor> tls;
@@ -152,7 +157,7 @@ final class ClientPorts {
   }
 
   /** Returns a method for clients on another port; null unless the ports take calls. */
-  @Nullable ServerMethodDefinition<?, ?> methodIfOpen(String fullMethodName) {
+  public @Nullable ServerMethodDefinition<?, ?> methodIfOpen(String fullMethodName) {
     return LocalPort.isOpen(local) ? clients.method(fullMethodName) : null;
   }
 
@@ -258,11 +263,11 @@ final class ClientPorts {
     httpClients.open();
   }
 
-  static HttpRules clientRules(ServerConfig config) {
+  public static HttpRules clientRules(ServerConfig config) {
     return metricsRules(config).refusingPages();
   }
 
-  static HttpRules metricsRules(ServerConfig config) {
+  public static HttpRules metricsRules(ServerConfig config) {
     // JSON encodes bytes in base64, which is a third longer.
     return new HttpRules(
         config.http().allowedHosts(),

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** Words the failures of a server for its user. */
-final class Failures {
+public final class Failures {
   private Failures() {}
 
   static ServerStartException atStart(RuntimeException cause) {
@@ -37,7 +37,7 @@ final class Failures {
   }
 
   /** Describes a failure in one line, without the wrappers that add no information. */
-  static String reason(Throwable failure) {
+  public static String reason(Throwable failure) {
     final Throwable cause =
         failure instanceof UncheckedIOException && failure.getCause() != null
             ? failure.getCause()

@@ -1,6 +1,7 @@
 package io.cornerstone.server.boot;
 
 import io.cornerstone.server.ServerConfig;
+import io.cornerstone.server.boot.firststart.FoundingPlan;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.member.MemberLimits;
 import io.cornerstone.server.member.MemberOptions;

@@ -4,6 +4,7 @@ import io.cornerstone.internal.tls.Source;
 import io.cornerstone.internal.tls.TlsManagers;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.TlsConfig;
+import io.cornerstone.server.boot.credentials.TlsSetup;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;

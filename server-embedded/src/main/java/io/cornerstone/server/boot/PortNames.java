@@ -3,7 +3,7 @@ package io.cornerstone.server.boot;
 import io.cornerstone.server.env.SettingNames;
 
 /** The names of one port's settings, for messages. */
-record PortNames(
+public record PortNames(
     String urls,
     String certificate,
     String ca,

@@ -30,7 +30,8 @@ public final class SecurityWarnings {
    * @param given the configuration of the user
    * @param planned the same with the instance's secret and URLs
    */
-  static SecurityWarnings ofInstance(JoinConfig join, ServerConfig given, ServerConfig planned) {
+  public static SecurityWarnings ofInstance(
+      JoinConfig join, ServerConfig given, ServerConfig planned) {
     final SecurityWarnings warnings = ofMember(planned);
     if (warnings.access.hasAcceptedPlaceholder(join)) {
       warnings.lines.add(

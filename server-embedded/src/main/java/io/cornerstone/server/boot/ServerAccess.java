@@ -13,8 +13,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the {@link EmbeddedServer} of a run that was started with other {@link ServerSeams}, and
- * reaches the hidden part of the configuration.
+ * Creates the {@link EmbeddedServer} of a run that was started with other {@link
+ * io.cornerstone.server.boot.runtime.ServerSeams}, and reaches the hidden part of the
+ * configuration.
  *
  * <p>Public methods for that would be part of the API. Therefore {@link EmbeddedServer} registers
  * the implementation here when it is initialized.

@@ -11,6 +11,19 @@ import io.cornerstone.protocol.library.NettyLocals;
 import io.cornerstone.server.MaintenanceConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
+import io.cornerstone.server.boot.credentials.TlsSetup;
+import io.cornerstone.server.boot.credentials.TokenSetup;
+import io.cornerstone.server.boot.firststart.ClusterCheck;
+import io.cornerstone.server.boot.firststart.FirstStart;
+import io.cornerstone.server.boot.firststart.FoundingPlan;
+import io.cornerstone.server.boot.port.Port;
+import io.cornerstone.server.boot.port.PortSecurity;
+import io.cornerstone.server.boot.runtime.CloseableStack;
+import io.cornerstone.server.boot.runtime.LackOfHeap;
+import io.cornerstone.server.boot.runtime.Listeners;
+import io.cornerstone.server.boot.runtime.ServerSeams;
+import io.cornerstone.server.boot.runtime.StopThread;
+import io.cornerstone.server.boot.runtime.TemporaryDirectory;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.LentDisk;
 import io.cornerstone.server.env.Scheduler;
@@ -180,11 +193,11 @@ public final class ServerRun {
     return clientPorts.urls();
   }
 
-  ClientPorts clientPorts() {
+  public ClientPorts clientPorts() {
     return clientPorts;
   }
 
-  ServerMetrics metrics() {
+  public ServerMetrics metrics() {
     return metrics;
   }
 
@@ -193,7 +206,7 @@ public final class ServerRun {
     return localClients;
   }
 
-  LocalPort localPort() {
+  public LocalPort localPort() {
     return clientPorts.local();
   }
 
@@ -344,7 +357,7 @@ public final class ServerRun {
   }
 
   /** Unlike {@link #kill}, this stop goes on after a lack of heap. Idempotent. */
-  void failAndAwaitStop(Throwable cause) {
+  public void failAndAwaitStop(Throwable cause) {
     stopThread.failed(cause);
     Waiting.join(stopped.handle((done, failure) -> done));
   }
@@ -479,7 +492,7 @@ public final class ServerRun {
     peerPort.open();
   }
 
-  List<URI> advertisedClientUrls() {
+  public List<URI> advertisedClientUrls() {
     return config.listeners().advertisedClientUrls().isEmpty()
         ? clientPorts.urls().stream().map(seams::advertised).toList()
         : config.listeners().advertisedClientUrls();

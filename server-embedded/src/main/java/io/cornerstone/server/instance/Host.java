@@ -1,8 +1,8 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.server.autopilot.InstanceStatus;
-import io.cornerstone.server.autopilot.Report;
-import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.autopilot.discovery.Seeds;
+import io.cornerstone.server.autopilot.local.InstanceStatus;
+import io.cornerstone.server.autopilot.report.Report;
 import io.cornerstone.server.env.SettingNames;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.peer.PeerIdentity;

@@ -1,9 +1,9 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.server.autopilot.BootstrapConfig;
-import io.cornerstone.server.autopilot.InstanceState;
-import io.cornerstone.server.autopilot.MemberInfo;
-import io.cornerstone.server.autopilot.Origin;
+import io.cornerstone.server.autopilot.cluster.MemberInfo;
+import io.cornerstone.server.autopilot.state.BootstrapConfig;
+import io.cornerstone.server.autopilot.state.InstanceState;
+import io.cornerstone.server.autopilot.state.Origin;
 import io.cornerstone.server.backup.Import;
 import io.cornerstone.server.backup.SnapshotFile;
 import io.cornerstone.server.datadir.DataDirectory;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.autopilot.discovery.Seeds;
 import io.cornerstone.server.env.ServerLog;
 import java.io.IOException;
 import java.util.concurrent.Executor;

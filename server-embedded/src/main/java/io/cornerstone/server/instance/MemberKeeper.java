@@ -1,10 +1,10 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.server.autopilot.BootstrapConfig;
-import io.cornerstone.server.autopilot.LogEnd;
-import io.cornerstone.server.autopilot.MemberInfo;
-import io.cornerstone.server.autopilot.Profile;
-import io.cornerstone.server.autopilot.Report;
+import io.cornerstone.server.autopilot.cluster.LogEnd;
+import io.cornerstone.server.autopilot.cluster.MemberInfo;
+import io.cornerstone.server.autopilot.report.Profile;
+import io.cornerstone.server.autopilot.report.Report;
+import io.cornerstone.server.autopilot.state.BootstrapConfig;
 import io.cornerstone.server.env.RefusedStartException;
 import io.cornerstone.server.env.SerialExecutor;
 import io.cornerstone.server.env.ServerLog;

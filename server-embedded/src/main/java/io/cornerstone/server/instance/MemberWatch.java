@@ -1,9 +1,9 @@
 package io.cornerstone.server.instance;
 
 import io.cornerstone.internal.environment.Waiting;
-import io.cornerstone.server.autopilot.LogEnd;
-import io.cornerstone.server.autopilot.MemberStatus;
-import io.cornerstone.server.autopilot.Report;
+import io.cornerstone.server.autopilot.cluster.LogEnd;
+import io.cornerstone.server.autopilot.local.MemberStatus;
+import io.cornerstone.server.autopilot.report.Report;
 import io.cornerstone.server.env.Stall;
 import io.cornerstone.server.member.LogSummary;
 import io.cornerstone.server.member.RunningMember;

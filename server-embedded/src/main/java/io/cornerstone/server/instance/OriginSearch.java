@@ -1,7 +1,7 @@
 package io.cornerstone.server.instance;
 
 import io.cornerstone.internal.environment.Waiting;
-import io.cornerstone.server.autopilot.Origin;
+import io.cornerstone.server.autopilot.state.Origin;
 import io.cornerstone.server.env.Clock;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.mvcc.RevisionRaise;

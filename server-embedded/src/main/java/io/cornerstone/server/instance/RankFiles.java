@@ -1,8 +1,8 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.server.autopilot.InstanceState;
-import io.cornerstone.server.autopilot.Lineage;
-import io.cornerstone.server.autopilot.Stored;
+import io.cornerstone.server.autopilot.state.InstanceState;
+import io.cornerstone.server.autopilot.state.Lineage;
+import io.cornerstone.server.autopilot.state.Stored;
 import io.cornerstone.server.env.ServerLog;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

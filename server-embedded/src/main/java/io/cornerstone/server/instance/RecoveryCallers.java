@@ -1,6 +1,6 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.server.autopilot.RecoveryResult;
+import io.cornerstone.server.autopilot.local.RecoveryResult;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

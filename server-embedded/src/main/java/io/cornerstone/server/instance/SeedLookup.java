@@ -4,7 +4,7 @@ import com.google.common.net.InetAddresses;
 import io.cornerstone.internal.net.Dns;
 import io.cornerstone.internal.net.Endpoints;
 import io.cornerstone.internal.net.SrvRecord;
-import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.autopilot.discovery.Seeds;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;

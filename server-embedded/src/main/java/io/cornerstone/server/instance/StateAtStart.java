@@ -1,6 +1,6 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.state.InstanceState;
 import io.cornerstone.server.datadir.RestoredDirectory;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.member.RunningMember;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.state.InstanceState;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,7 +1,7 @@
 package io.cornerstone.server.instance;
 
 import com.google.common.base.Throwables;
-import io.cornerstone.server.autopilot.InstanceState;
+import io.cornerstone.server.autopilot.state.InstanceState;
 import io.cornerstone.server.env.Damage;
 import io.cornerstone.server.env.TemporaryDisk;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.cornerstone.server.instance;
 
-import io.cornerstone.server.autopilot.Report;
+import io.cornerstone.server.autopilot.report.Report;
 import io.cornerstone.server.env.SerialExecutor;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -21,13 +21,14 @@
  * it has not applied. Any two configurations in use therefore share a voter in every two decisions.
  * Learners receive the log but do not vote.
  *
- * <p>{@code boot.FirstStart} decides whether a member with an empty or restored directory may
- * start, and {@code ServedCheck} refuses an id that has already served. The initial members are
- * written into the store before the first entry of the log. A member that joins later asks the
- * others for them and for its own id, and then follows like a member that is far behind. A member
- * accepts calls from unknown members of its cluster, since it may not have applied their addition
- * yet. It refuses calls from removed members with that reason, and they stop. A leader that is
- * removed steps down once the removal is committed, and asks the most advanced voter to campaign.
+ * <p>{@code boot.firststart.FirstStart} decides whether a member with an empty or restored
+ * directory may start, and {@code ServedCheck} refuses an id that has already served. The initial
+ * members are written into the store before the first entry of the log. A member that joins later
+ * asks the others for them and for its own id, and then follows like a member that is far behind. A
+ * member accepts calls from unknown members of its cluster, since it may not have applied their
+ * addition yet. It refuses calls from removed members with that reason, and they stop. A leader
+ * that is removed steps down once the removal is committed, and asks the most advanced voter to
+ * campaign.
  *
  * <p>To transfer the leadership, the leader accepts no proposals, waits until the other voter has
  * its whole log, and asks it to campaign at once.

@@ -2,6 +2,15 @@ package io.cornerstone.server.autopilot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.server.autopilot.cluster.LogEnd;
+import io.cornerstone.server.autopilot.cluster.MemberInfo;
+import io.cornerstone.server.autopilot.discovery.Seeds;
+import io.cornerstone.server.autopilot.state.Ballot;
+import io.cornerstone.server.autopilot.state.BootstrapConfig;
+import io.cornerstone.server.autopilot.state.InstanceState;
+import io.cornerstone.server.autopilot.state.Origin;
+import io.cornerstone.server.autopilot.state.PaxosRequest;
+import io.cornerstone.server.autopilot.voters.LeaderView;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;

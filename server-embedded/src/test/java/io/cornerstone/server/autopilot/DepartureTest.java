@@ -2,6 +2,11 @@ package io.cornerstone.server.autopilot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.cornerstone.server.autopilot.cluster.LogEnd;
+import io.cornerstone.server.autopilot.cluster.MemberInfo;
+import io.cornerstone.server.autopilot.local.MemberStatus;
+import io.cornerstone.server.autopilot.report.Report;
+import io.cornerstone.server.autopilot.voters.LeaderView;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

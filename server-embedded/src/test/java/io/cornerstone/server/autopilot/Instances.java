@@ -1,7 +1,24 @@
 package io.cornerstone.server.autopilot;
 
 import io.cornerstone.client.fake.TestSeeds;
-import io.cornerstone.server.autopilot.Report.Condition;
+import io.cornerstone.server.autopilot.cluster.Location;
+import io.cornerstone.server.autopilot.cluster.LogEnd;
+import io.cornerstone.server.autopilot.cluster.MemberInfo;
+import io.cornerstone.server.autopilot.cluster.Timing;
+import io.cornerstone.server.autopilot.discovery.Seeds;
+import io.cornerstone.server.autopilot.local.Effects;
+import io.cornerstone.server.autopilot.local.MemberStatus;
+import io.cornerstone.server.autopilot.local.RecoveryResult;
+import io.cornerstone.server.autopilot.report.Profile;
+import io.cornerstone.server.autopilot.report.Report;
+import io.cornerstone.server.autopilot.report.Report.Condition;
+import io.cornerstone.server.autopilot.state.BootstrapConfig;
+import io.cornerstone.server.autopilot.state.InstanceState;
+import io.cornerstone.server.autopilot.state.Lineage;
+import io.cornerstone.server.autopilot.state.Origin;
+import io.cornerstone.server.autopilot.state.Stored;
+import io.cornerstone.server.autopilot.voters.Change;
+import io.cornerstone.server.autopilot.voters.LeaderView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -2,7 +2,12 @@ package io.cornerstone.server.autopilot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.server.autopilot.Report.Condition;
+import io.cornerstone.server.autopilot.cluster.LogEnd;
+import io.cornerstone.server.autopilot.cluster.MemberInfo;
+import io.cornerstone.server.autopilot.local.MemberStatus;
+import io.cornerstone.server.autopilot.report.Report.Condition;
+import io.cornerstone.server.autopilot.voters.Change;
+import io.cornerstone.server.autopilot.voters.LeaderView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,6 +3,7 @@ package io.cornerstone.server.autopilot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.server.autopilot.ModelSite.Link;
+import io.cornerstone.server.autopilot.discovery.Seeds;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;

@@ -1,5 +1,18 @@
 package io.cornerstone.server.autopilot;
 
+import io.cornerstone.server.autopilot.cluster.Location;
+import io.cornerstone.server.autopilot.cluster.MemberInfo;
+import io.cornerstone.server.autopilot.discovery.Seeds;
+import io.cornerstone.server.autopilot.local.Effects;
+import io.cornerstone.server.autopilot.local.MemberStatus;
+import io.cornerstone.server.autopilot.local.RecoveryResult;
+import io.cornerstone.server.autopilot.report.Profile;
+import io.cornerstone.server.autopilot.report.Report;
+import io.cornerstone.server.autopilot.state.BootstrapConfig;
+import io.cornerstone.server.autopilot.state.InstanceState;
+import io.cornerstone.server.autopilot.state.Lineage;
+import io.cornerstone.server.autopilot.state.Origin;
+import io.cornerstone.server.autopilot.state.Stored;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,11 @@
 package io.cornerstone.server.autopilot;
 
+import io.cornerstone.server.autopilot.cluster.LogEnd;
+import io.cornerstone.server.autopilot.cluster.MemberInfo;
+import io.cornerstone.server.autopilot.local.MemberStatus;
+import io.cornerstone.server.autopilot.report.Report;
+import io.cornerstone.server.autopilot.voters.Change;
+import io.cornerstone.server.autopilot.voters.LeaderView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,9 @@
 package io.cornerstone.server.autopilot;
 
 import io.cornerstone.client.fake.TestSeeds;
+import io.cornerstone.server.autopilot.cluster.Timing;
+import io.cornerstone.server.autopilot.discovery.Seeds;
+import io.cornerstone.server.autopilot.report.Report;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -3,6 +3,8 @@ package io.cornerstone.server.autopilot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.server.autopilot.ModelSite.Link;
+import io.cornerstone.server.autopilot.discovery.Seeds;
+import io.cornerstone.server.autopilot.recovery.RecoveryRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,7 @@
 package io.cornerstone.server.autopilot;
 
 import io.cornerstone.server.autopilot.ModelSite.Link;
+import io.cornerstone.server.autopilot.discovery.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.TestSeeds;
 import io.cornerstone.server.autopilot.ModelSite.Link;
+import io.cornerstone.server.autopilot.discovery.Seeds;
+import io.cornerstone.server.autopilot.recovery.RecoveryRequest;
+import io.cornerstone.server.autopilot.report.Rank;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;

@@ -9,6 +9,7 @@ import io.cornerstone.server.FreePorts;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.Waits;
+import io.cornerstone.server.boot.runtime.ServerSeams;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SerialExecutor;
 import java.net.URI;

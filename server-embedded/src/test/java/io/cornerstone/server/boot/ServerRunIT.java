@@ -7,6 +7,7 @@ import io.cornerstone.server.FreePorts;
 import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.Waits;
+import io.cornerstone.server.boot.runtime.ServerSeams;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.env.FileDisk;

@@ -3,12 +3,12 @@ package io.cornerstone.server.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.server.autopilot.Ballot;
-import io.cornerstone.server.autopilot.BootstrapConfig;
-import io.cornerstone.server.autopilot.InstanceState;
-import io.cornerstone.server.autopilot.MemberInfo;
-import io.cornerstone.server.autopilot.Origin;
-import io.cornerstone.server.autopilot.PaxosRequest;
+import io.cornerstone.server.autopilot.cluster.MemberInfo;
+import io.cornerstone.server.autopilot.state.Ballot;
+import io.cornerstone.server.autopilot.state.BootstrapConfig;
+import io.cornerstone.server.autopilot.state.InstanceState;
+import io.cornerstone.server.autopilot.state.Origin;
+import io.cornerstone.server.autopilot.state.PaxosRequest;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.env.FileDisk;
 import java.io.IOException;

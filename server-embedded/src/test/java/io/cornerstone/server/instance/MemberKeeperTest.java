@@ -3,12 +3,12 @@ package io.cornerstone.server.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.fake.TestSeeds;
-import io.cornerstone.server.autopilot.BootstrapConfig;
-import io.cornerstone.server.autopilot.InstanceState;
-import io.cornerstone.server.autopilot.Location;
-import io.cornerstone.server.autopilot.MemberInfo;
-import io.cornerstone.server.autopilot.Origin;
-import io.cornerstone.server.autopilot.Profile;
+import io.cornerstone.server.autopilot.cluster.Location;
+import io.cornerstone.server.autopilot.cluster.MemberInfo;
+import io.cornerstone.server.autopilot.report.Profile;
+import io.cornerstone.server.autopilot.state.BootstrapConfig;
+import io.cornerstone.server.autopilot.state.InstanceState;
+import io.cornerstone.server.autopilot.state.Origin;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.env.SettingNames;

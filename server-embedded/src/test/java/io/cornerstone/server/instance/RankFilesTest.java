@@ -3,9 +3,9 @@ package io.cornerstone.server.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.cornerstone.server.autopilot.InstanceState;
-import io.cornerstone.server.autopilot.Lineage;
-import io.cornerstone.server.autopilot.Stored;
+import io.cornerstone.server.autopilot.state.InstanceState;
+import io.cornerstone.server.autopilot.state.Lineage;
+import io.cornerstone.server.autopilot.state.Stored;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.env.FileDisk;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.cornerstone.server.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.server.autopilot.RecoveryResult;
+import io.cornerstone.server.autopilot.local.RecoveryResult;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 

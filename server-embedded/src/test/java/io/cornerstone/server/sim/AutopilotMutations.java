@@ -21,17 +21,17 @@ final class AutopilotMutations {
               "stored.get()"),
           ServerBug.ofAutopilot(
               "a removal ignores the quorum",
-              "autopilot/MembershipPlanner.java",
+              "autopilot/voters/MembershipPlanner.java",
               "if (!roster.isHealthy(voter)",
               "if (true || !roster.isHealthy(voter)"),
           ServerBug.ofAutopilot(
               "two groups form at once",
-              "autopilot/Seeds.java",
+              "autopilot/discovery/Seeds.java",
               "> urls.size() / 2",
               ">= urls.size() / 2"),
           ServerBug.ofAutopilot(
               "another secret counts as silence",
-              "autopilot/Survey.java",
+              "autopilot/discovery/Survey.java",
               "refusals.put(url, now);",
               ""),
           ServerBug.ofAutopilot(
@@ -41,27 +41,27 @@ final class AutopilotMutations {
               "false"),
           ServerBug.ofOrchestrated(
               "a leader that calls adopts the instance",
-              "autopilot/Binding.java",
+              "autopilot/forming/Binding.java",
               "other.state().cluster().hasFounder(own.id())",
               "other.hasLeader()"),
           ServerBug.ofOrchestrated(
               "cluster names are ignored",
-              "autopilot/Profile.java",
+              "autopilot/report/Profile.java",
               "clusterName.equals(other.clusterName)",
               "true"),
           ServerBug.ofOrchestrated(
               "any instance binds an empty one",
-              "autopilot/Binding.java",
+              "autopilot/forming/Binding.java",
               "other.state().cluster().hasFounder(own.id())",
               "(other.state().cluster().hasFounder(own.id()) || survey.reaches(other.clusterId()))"),
           ServerBug.ofOrchestrated(
               "an old directory starts its member",
-              "autopilot/Binding.java",
+              "autopilot/forming/Binding.java",
               "resumption.mayResume(now)",
               "link.silence(now) > timing.leaderless()"),
           ServerBug.ofOrchestrated(
               "a forced start acts beside a leader",
-              "autopilot/Recovery.java",
+              "autopilot/recovery/Recovery.java",
               "      stage = Stage.WAITING;\n",
               "stage = Stage.WAITING; if (next.isForcedStart()) { stage = Stage.DECIDED; own.resume(); own.recover(); }"),
           ServerBug.ofOrchestrated(
@@ -71,7 +71,7 @@ final class AutopilotMutations {
               ""),
           ServerBug.ofOrchestrated(
               "a new cluster starts at the first revision",
-              "autopilot/Forming.java",
+              "autopilot/forming/Forming.java",
               "        origin);",
               "Origin.NONE);"),
           ServerBug.ofOrchestrated(
@@ -86,39 +86,42 @@ final class AutopilotMutations {
               ""),
           ServerBug.ofOrchestrated(
               "the voters never shrink",
-              "autopilot/MembershipPlanner.java",
+              "autopilot/voters/MembershipPlanner.java",
               ".or(this::shrink)",
               ""),
           ServerBug.ofOrchestrated(
               "a starting learner is removed",
-              "autopilot/Roster.java",
+              "autopilot/voters/Roster.java",
               "isStarting(member) ? timing.starting() : timing.dead()",
               "timing.dead()"),
           ServerBug.ofOrchestrated(
               "a leaver does not wait for its successor",
-              "autopilot/LeaderReplies.java",
+              "autopilot/voters/LeaderReplies.java",
               "        || roster.hasSuccessor(now)\n",
               ""),
           ServerBug.ofOrchestrated(
               "votes never move to a better place",
-              "autopilot/Recruiter.java",
+              "autopilot/voters/Recruiter.java",
               "staying.gainsBy(roster.seat(one), roster.self())",
               "false"),
           ServerBug.ofOrchestrated(
-              "votes move without a gain", "autopilot/Placement.java", "this) < 0", "this) <= 0"),
+              "votes move without a gain",
+              "autopilot/voters/Placement.java",
+              "this) < 0",
+              "this) <= 0"),
           ServerBug.ofOrchestrated(
               "a crash loop outranks the hosts",
-              "autopilot/Placement.java",
+              "autopilot/voters/Placement.java",
               " && seat.location().isLoopback()",
               ""),
           ServerBug.ofOrchestrated(
               "a crash loop is overlooked",
-              "autopilot/Crashes.java",
+              "autopilot/voters/Crashes.java",
               "history.crashes >= LOOP",
               "false"),
           ServerBug.ofOrchestrated(
               "standbys need the client port",
-              "autopilot/LeaderReplies.java",
+              "autopilot/voters/LeaderReplies.java",
               "contact.report().profile().servesClients()",
               "false"),
           ServerBug.ofScripted(
@@ -148,31 +151,31 @@ final class AutopilotMutations {
           ServerBug.ofScripted(
               "a stalled voter keeps its vote",
               REPLACEMENT,
-              "autopilot/Roster.java",
+              "autopilot/voters/Roster.java",
               " && !isStalled(member.id())",
               ""),
           ServerBug.ofScripted(
               "a standby on probation replaces a stalled voter",
               REPLACEMENT,
-              "autopilot/Recruiter.java",
+              "autopilot/voters/Recruiter.java",
               "vacancies() > stalledOutgoingVoters()",
               "true"),
           ServerBug.ofScripted(
               "a port that has refused once counts as refusing",
               REPLACEMENT,
-              "autopilot/Contacts.java",
+              "autopilot/discovery/Contacts.java",
               "portRefusedAt.put(url, now);",
               "portRefusedAt.put(url, now + timing.dead());"),
           ServerBug.ofScripted(
               "zones are ignored",
               ServerBug.PLACEMENT,
-              "autopilot/Location.java",
+              "autopilot/cluster/Location.java",
               "!zone.isEmpty() && ",
               "false && "),
           ServerBug.ofScripted(
               "a leaver counts on a voter that has gone",
               ServerBug.PLANNER,
-              "autopilot/Roster.java",
+              "autopilot/voters/Roster.java",
               " && contacts.ranAfter(voter.id(), moment)",
               ""),
           new Mutation(
@@ -180,9 +183,9 @@ final class AutopilotMutations {
               List.of(ServerBug.BINDING),
               List.of(
                   new Mutation.Edit(
-                      "autopilot/Binding.java", "&& survey.boundNeighbour().isEmpty()", ""),
+                      "autopilot/forming/Binding.java", "&& survey.boundNeighbour().isEmpty()", ""),
                   new Mutation.Edit(
-                      "autopilot/Forming.java",
+                      "autopilot/forming/Forming.java",
                       "if (answer == null) {",
                       "if (answer == null || answer.isBound()) {"))),
           ServerBug.ofScripted(
@@ -194,25 +197,25 @@ final class AutopilotMutations {
           ServerBug.ofScripted(
               "a recovery ignores a newer log",
               ServerBug.RECOVERY,
-              "autopilot/Recovery.java",
+              "autopilot/recovery/Recovery.java",
               "(other.log().isNewerThan(own.log()) || winsTie)",
               "winsTie"),
           ServerBug.ofScripted(
               "a recovery ignores a majority that answers",
               ServerBug.RECOVERY,
-              "autopilot/Recovery.java",
+              "autopilot/recovery/Recovery.java",
               "running > voters.size() / 2",
               "false"),
           ServerBug.ofScripted(
               "a recovery does not wait for old locks",
               ServerBug.RECOVERY,
-              "autopilot/Recovery.java",
+              "autopilot/recovery/Recovery.java",
               ", lockTtl(ttl))",
               ", 0)"),
           ServerBug.ofScripted(
               "a copied directory starts its member",
               ServerBug.COPIES,
-              "autopilot/Binding.java",
+              "autopilot/forming/Binding.java",
               "duplicate(now).ifPresent(urls::add);",
               ""));
 

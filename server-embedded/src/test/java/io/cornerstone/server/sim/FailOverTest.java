@@ -9,7 +9,7 @@ import io.cornerstone.protocol.wire.PutRequest;
 import io.cornerstone.server.apply.CommandKind;
 import io.cornerstone.server.apply.Outcome;
 import io.cornerstone.server.auth.Identity;
-import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.autopilot.discovery.Seeds;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.raft.Message;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.cornerstone.server.sim;
 
 import io.cornerstone.protocol.wire.Member;
-import io.cornerstone.server.autopilot.InstanceState;
-import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.autopilot.discovery.Seeds;
+import io.cornerstone.server.autopilot.state.InstanceState;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.cornerstone.server.sim;
 import static io.cornerstone.testkit.simulation.internal.env.SimEvents.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.server.autopilot.RecoveryResult;
-import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.autopilot.discovery.Seeds;
+import io.cornerstone.server.autopilot.local.RecoveryResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.cornerstone.server.sim;
 
-import io.cornerstone.server.autopilot.InstanceState;
-import io.cornerstone.server.autopilot.RecoveryResult;
+import io.cornerstone.server.autopilot.local.RecoveryResult;
+import io.cornerstone.server.autopilot.state.InstanceState;
 import io.cornerstone.server.instance.SnapshotFolder;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
 import java.io.IOException;

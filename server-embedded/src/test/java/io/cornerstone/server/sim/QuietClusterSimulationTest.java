@@ -2,8 +2,8 @@ package io.cornerstone.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.server.autopilot.Seeds;
-import io.cornerstone.server.autopilot.Tolerance;
+import io.cornerstone.server.autopilot.cluster.Tolerance;
+import io.cornerstone.server.autopilot.discovery.Seeds;
 import io.cornerstone.server.member.RunningMember;
 import io.cornerstone.server.raft.Role;
 import io.cornerstone.testkit.simulation.internal.env.SimClock;

@@ -2,7 +2,7 @@ package io.cornerstone.server.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.autopilot.discovery.Seeds;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
 import io.cornerstone.testkit.simulation.internal.env.SimSeeds;
 import java.util.HashSet;

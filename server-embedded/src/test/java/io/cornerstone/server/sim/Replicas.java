@@ -1,7 +1,7 @@
 package io.cornerstone.server.sim;
 
-import io.cornerstone.server.autopilot.Location;
-import io.cornerstone.server.autopilot.Seeds;
+import io.cornerstone.server.autopilot.cluster.Location;
+import io.cornerstone.server.autopilot.discovery.Seeds;
 import io.cornerstone.server.instance.SnapshotFolder;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package io.cornerstone.server.sim;
 
-import io.cornerstone.server.autopilot.InstanceState;
-import io.cornerstone.server.autopilot.InstanceStatus;
-import io.cornerstone.server.autopilot.Location;
-import io.cornerstone.server.autopilot.Profile;
-import io.cornerstone.server.autopilot.RecoveryResult;
-import io.cornerstone.server.autopilot.Report;
-import io.cornerstone.server.autopilot.Seeds;
-import io.cornerstone.server.autopilot.Targets;
-import io.cornerstone.server.autopilot.Timing;
+import io.cornerstone.server.autopilot.cluster.Location;
+import io.cornerstone.server.autopilot.cluster.Targets;
+import io.cornerstone.server.autopilot.cluster.Timing;
+import io.cornerstone.server.autopilot.discovery.Seeds;
+import io.cornerstone.server.autopilot.local.InstanceStatus;
+import io.cornerstone.server.autopilot.local.RecoveryResult;
+import io.cornerstone.server.autopilot.report.Profile;
+import io.cornerstone.server.autopilot.report.Report;
+import io.cornerstone.server.autopilot.state.InstanceState;
 import io.cornerstone.server.datadir.FileSizes;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.env.Disk;

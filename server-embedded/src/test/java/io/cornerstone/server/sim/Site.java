@@ -1,7 +1,7 @@
 package io.cornerstone.server.sim;
 
 import io.cornerstone.client.fake.TestSeeds;
-import io.cornerstone.server.autopilot.Report;
+import io.cornerstone.server.autopilot.report.Report;
 import io.cornerstone.server.env.ServerLog;
 import io.cornerstone.server.instance.Host;
 import io.cornerstone.testkit.simulation.internal.env.SimEvents;

@@ -2,7 +2,7 @@ package io.cornerstone.cli.proxy.port;
 
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.TlsConfig;
-import io.cornerstone.server.boot.TlsSetup;
+import io.cornerstone.server.boot.credentials.TlsSetup;
 import io.cornerstone.server.env.Scheduler;
 import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.tls.TlsAcceptor;

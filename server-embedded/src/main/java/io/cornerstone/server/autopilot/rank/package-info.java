@@ -1,0 +1,9 @@
+/**
+ * Keeps the rank of a cluster, which is its lineage and its time of service, across changes of the
+ * leader. {@code RankRule} decides the rank from what the voters of a new leader remember, and
+ * {@code Seniority} acts on that. The rank tells which of two clusters goes on.
+ */
+@NullMarked
+package io.cornerstone.server.autopilot.rank;
+
+import org.jspecify.annotations.NullMarked;
