@@ -36,7 +36,6 @@ import io.cornerstone.server.autopilot.voters.Change;
 import io.cornerstone.server.autopilot.voters.LeaderView;
 import io.cornerstone.server.autopilot.voters.MembershipPlanner;
 import io.cornerstone.server.autopilot.voters.Roster;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -286,10 +285,7 @@ public final class Autopilot {
 
   /** Returns whether no other voter has the data of this instance's member. */
   public boolean isOnlyVoter() {
-    final List<MemberInfo> voters = MemberInfo.voters(link.members());
-    return voters.isEmpty()
-        ? self.voters() == 1
-        : voters.size() == 1 && voters.get(0).id() == own.id();
+    return own.isOnlyVoter(link.members(), self.voters());
   }
 
   /** Handles the end of {@link Effects#create}. */

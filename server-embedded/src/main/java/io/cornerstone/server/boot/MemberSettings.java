@@ -1,15 +1,17 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.server.MaintenanceConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.boot.firststart.FoundingPlan;
 import io.cornerstone.server.env.MemoryBudget;
 import io.cornerstone.server.member.MemberLimits;
+import io.cornerstone.server.member.MemberMaintenance;
 import io.cornerstone.server.member.MemberOptions;
 import io.cornerstone.server.member.MemberTuning;
 import java.net.URI;
 import java.util.List;
 
-/** Converts a configuration to the options of a member. */
+/** Converts a configuration to the options of a member, and to its periodic work. */
 final class MemberSettings {
   private MemberSettings() {}
 
@@ -31,6 +33,18 @@ final class MemberSettings {
         FoundingPlan.texts(peerUrls),
         config.cluster().isReconfigStrict(),
         tuning(config));
+  }
+
+  /** Starts the periodic work that the configuration asks for. */
+  static void beginMaintenance(MaintenanceConfig wanted, MemberMaintenance maintenance) {
+    if (!wanted.historyKept().isZero()) {
+      maintenance.compactByTime(wanted.historyKept());
+    } else if (wanted.revisionsKept() > 0) {
+      maintenance.compactByRevisions(wanted.revisionsKept());
+    }
+    if (!wanted.corruptionCheckInterval().isZero()) {
+      maintenance.checkForCorruption(wanted.corruptionCheckInterval());
+    }
   }
 
   private static MemberLimits limits(ServerConfig config) {

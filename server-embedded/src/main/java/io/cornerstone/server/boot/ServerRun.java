@@ -8,7 +8,6 @@ import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.protocol.library.LibraryCheck;
 import io.cornerstone.protocol.library.NettyLocals;
-import io.cornerstone.server.MaintenanceConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.boot.credentials.TlsSetup;
@@ -32,7 +31,6 @@ import io.cornerstone.server.env.SystemClock;
 import io.cornerstone.server.env.ThreadScheduler;
 import io.cornerstone.server.http.SharedPort;
 import io.cornerstone.server.member.MemberEvents;
-import io.cornerstone.server.member.MemberMaintenance;
 import io.cornerstone.server.member.MemberSeams;
 import io.cornerstone.server.member.MemberStart;
 import io.cornerstone.server.member.RunningMember;
@@ -281,7 +279,7 @@ public final class ServerRun {
         .thenAccept(done -> openClientPorts())
         .thenCombine(member.ready(), (one, other) -> true)
         .thenAccept(done -> reportReady());
-    beginMaintenance();
+    MemberSettings.beginMaintenance(config.maintenance(), member.maintenance());
     metrics.observe(member);
   }
 
@@ -329,19 +327,6 @@ public final class ServerRun {
     return IntStream.range(0, LoginOptions.threadsFor(Runtime.getRuntime().availableProcessors()))
         .<Executor>mapToObj(i -> scheduler.serial("password-" + config.name() + "-" + i))
         .toList();
-  }
-
-  private void beginMaintenance() {
-    final MaintenanceConfig wanted = config.maintenance();
-    final MemberMaintenance maintenance = member.maintenance();
-    if (!wanted.historyKept().isZero()) {
-      maintenance.compactByTime(wanted.historyKept());
-    } else if (wanted.revisionsKept() > 0) {
-      maintenance.compactByRevisions(wanted.revisionsKept());
-    }
-    if (!wanted.corruptionCheckInterval().isZero()) {
-      maintenance.checkForCorruption(wanted.corruptionCheckInterval());
-    }
   }
 
   /** Called on any thread, also on those of the member; stops the server on another thread. */

@@ -64,6 +64,14 @@ public final class Affiliation {
             && MemberInfo.contains(MemberInfo.voters(members), id());
   }
 
+  /** Whether the members have no other voter. If they list none, the expected number decides. */
+  public boolean isOnlyVoter(List<MemberInfo> members, int expectedVoters) {
+    final List<MemberInfo> voters = MemberInfo.voters(members);
+    return voters.isEmpty()
+        ? expectedVoters == 1
+        : voters.size() == 1 && voters.get(0).id() == id();
+  }
+
   public void vote(PaxosRequest request) {
     save(state.after(request));
   }
