@@ -376,8 +376,8 @@ class ArchitectureTest {
         .that()
         .resideInAPackage(SERVER + "..")
         .and()
-        .resideOutsideOfPackages(
-            SERVER, SERVER + ".boot", SERVER + ".boot.instance") // They hand out clients.
+        .resideOutsideOfPackages( // They hand out clients.
+            SERVER, SERVER + ".boot", SERVER + ".boot.instance", SERVER + ".boot.runtime")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.cornerstone.client..", "io.cornerstone.internal.yaml")

@@ -167,7 +167,7 @@ public final class Survey {
   }
 
   /** Whether the addresses lead to this cluster. */
-  boolean reaches(long clusterId) {
+  public boolean reaches(long clusterId) {
     return reached().stream().anyMatch(other -> other.clusterId() == clusterId);
   }
 
