@@ -42,7 +42,7 @@ public fun Coordinator.runOnce(name: String, timeout: kotlin.time.Duration, work
  * @throws InterruptedException if an interrupt has cancelled the work
  */
 public fun <T> Coordinator.runSuspending(work: suspend CoroutineScope.() -> T): T {
-  val context = working(AsyncAccess.contextOfCaller(this)) + fromThisThread(LogContext.ofThisThread()::enter)
+  val context = working(AsyncAccess.contextOfCaller(sessions())) + fromThisThread(LogContext.ofThisThread()::enter)
   var outcome: Result<T>? = null
   var interrupt: InterruptedException? = null
   runBlocking {

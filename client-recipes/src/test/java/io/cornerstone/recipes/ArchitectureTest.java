@@ -16,7 +16,6 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.cornerstone.client.fake.AndroidGuava;
 import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.config.internal.ConfigAccess;
-import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
 import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.recipes.internal.layout.cron.QuartzSpelling;
 import io.cornerstone.recipes.pubsub.internal.TopicAccess;
@@ -109,8 +108,6 @@ class ArchitectureTest {
         .ignoreDependency(equivalentTo(QueueAccess.class), resideInAPackage(ROOT + "queue"))
         .ignoreDependency(equivalentTo(SessionAccess.class), resideInAPackage(ROOT + "session"))
         .ignoreDependency(LockAccess.class, CoordinatedAccess.class)
-        .ignoreDependency(AsyncAccess.class, CoordinatedAccess.class)
-        .ignoreDependency(AsyncAccess.class, Coordinator.class)
         // It logs under the name of the public class.
         .ignoreDependency(QuartzSpelling.class, Schedule.class)
         .check(CLASSES);

@@ -5,6 +5,7 @@ import io.cornerstone.recipes.CoordinatedHold
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess
 import io.cornerstone.recipes.coordinator.internal.AsyncEntry
 import io.cornerstone.recipes.coordinator.internal.AwaitedStage
+import io.cornerstone.recipes.coordinator.internal.LockAccess
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
@@ -42,7 +43,7 @@ internal suspend fun <T> underLock(
     // The work and its caller would go on in the client's callback executor, which must not block.
     return withContext(Dispatchers.IO) { underLock(lock, timeout, work) }
   }
-  val entry = enter(AsyncAccess.of(lock), timeout) ?: return null
+  val entry = enter(LockAccess.get().withoutThread(lock), timeout) ?: return null
   var stage: CompletionStage<*>? = null // A cancelled withContext drops the result of the work.
   val outcome =
     runCatching {

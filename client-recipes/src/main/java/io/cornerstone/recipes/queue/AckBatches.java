@@ -2,17 +2,13 @@ package io.cornerstone.recipes.queue;
 
 import com.google.common.collect.Lists;
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.Client;
 import io.cornerstone.client.txn.Op;
-import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
-import io.cornerstone.recipes.internal.plumbing.Outcome;
-import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.session.Session;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -51,35 +47,23 @@ final class AckBatches {
             bySession.computeIfAbsent(one.delivery().session(), key -> new ArrayList<>()).add(one));
     bySession.forEach(
         (session, all) ->
-            Lists.partition(all, Claims.BATCH_MAX).forEach(one -> send(session, one)));
+            Lists.partition(all, QueueSpec.BATCH_MAX).forEach(one -> send(session, one)));
   }
 
   private static void send(Session session, List<Ending> batch) {
     Op.Nested txn = new Op.Nested(List.of(), batch.stream().map(Ending::op).toList(), List.of());
     var unused =
-        commit(session, txn)
+        EndingTxn.commit(session, txn)
             .thenAccept(
                 outcome -> {
                   for (int i = 0; i < batch.size(); i++) {
                     int index = i;
                     Ending ending = batch.get(i);
-                    ending.delivery().ended(ending, outcome, answer -> part(answer, index));
+                    ending
+                        .delivery()
+                        .ended(ending, outcome, answer -> EndingTxn.part(answer, index));
                   }
                 });
-  }
-
-  /** Sends a transaction that ends deliveries, until it has an answer or the session has ended. */
-  static CompletableFuture<Outcome<TxnResult>> commit(Session session, Op.Nested ending) {
-    Client client = session.client();
-    Txn txn =
-        client.txn().when(ending.compares()).then(ending.then()).otherwise(ending.otherwise());
-    return Retry.outcome(client, txn::commit, failure -> session.state().isFinal());
-  }
-
-  /** Returns the result of one delivery of a batch, with the header that a nested one can lack. */
-  static TxnResult part(TxnResult batch, int index) {
-    TxnResult own = batch.nested(index);
-    return new TxnResult(batch.header(), own.succeeded(), own.results());
   }
 
   /**

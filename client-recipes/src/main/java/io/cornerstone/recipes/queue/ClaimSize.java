@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>The reserve</b> grows quickly when rivals are faster, and shrinks by one with each claim
  * that gets its first candidate. {@link #adapt} has an example.
  *
- * <p><b>A large claim</b> takes more than {@link Claims#BATCH_MAX} items. It is only for timers
+ * <p><b>A large claim</b> takes more than {@link QueueSpec#BATCH_MAX} items. It is only for timers
  * with a prefetch, whose payloads are bounded. Above 40 items it has no reserve, because {@link
  * ClaimChain#candidatesMax} counts the operations more cautiously than etcd does. etcd itself would
  * accept 55 items with a reserve of 55. Without a reserve, a lost race can waste the whole request.
@@ -56,7 +56,7 @@ final class ClaimSize {
 
   /** Returns how many of the wanted items the next claim takes. */
   int count(int wanted) {
-    int countMax = allowsLarge && spare == SPARE_MIN ? LARGE : Claims.BATCH_MAX;
+    int countMax = allowsLarge && spare == SPARE_MIN ? LARGE : QueueSpec.BATCH_MAX;
     // If the cluster has lower limits, half of the candidates that fit are kept for the reserve.
     int fitting = Math.max(1, limit.itemsMax() / 2);
     return Math.min(wanted, Math.min(countMax, fitting));
@@ -104,7 +104,7 @@ final class ClaimSize {
 
   /** Makes the next claims smaller if this one was too long, and returns whether it has. */
   boolean lowerAfter(Throwable failure, ClaimChain chain) {
-    if (chain.slots().size() > Claims.BATCH_MAX && RequestLimit.isTooLong(failure)) {
+    if (chain.slots().size() > QueueSpec.BATCH_MAX && RequestLimit.isTooLong(failure)) {
       allowsLarge = false;
       return true;
     }

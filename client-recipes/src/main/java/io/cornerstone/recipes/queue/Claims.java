@@ -23,6 +23,7 @@ import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.ClaimChain.Won;
+import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.queue.internal.line.FleetSize;
 import io.cornerstone.recipes.queue.internal.scan.Cursor;
 import io.cornerstone.recipes.queue.internal.scan.DelayedFront;
@@ -55,14 +56,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Claims<T> {
   /**
-   * The most items that one claim takes, except for the large claims of {@link ClaimSize}. With
-   * this size, {@link ClaimChain#candidatesMax} leaves room for a reserve of as many items again.
-   * That count is more cautious than etcd's, by which a large claim would have room for a reserve
-   * too.
-   */
-  static final int BATCH_MAX = 32;
-
-  /**
    * The longest pause after lost claims, as a multiple of the time of one attempt. A longer pause
    * would let more rivals finish first, and could leave items waiting.
    */
@@ -71,7 +64,7 @@ final class Claims<T> {
   /** Bounds that pause, so that an attempt that was slow does not delay the next one as much. */
   private static final long PAUSE_NANOS_MAX = Duration.ofMillis(20).toNanos();
 
-  private static final Log LOG = Log.of(WorkQueue.class);
+  private static final Log LOG = QueueAccess.queueLog();
 
   private final QueueSpec<T> spec;
   private final QueueKeys layout;

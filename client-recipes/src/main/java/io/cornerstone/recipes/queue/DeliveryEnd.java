@@ -315,7 +315,7 @@ final class DeliveryEnd {
   CompletableFuture<Outcome<TxnResult>> commitAck(Op.Nested txn) {
     return spec.options().prefetch() > 0
         ? spec.acks().commit(session(), txn)
-        : AckBatches.commit(session(), txn);
+        : EndingTxn.commit(session(), txn);
   }
 
   /** A stage of the user may block, and must not hold up the others of a shared request. */
@@ -327,7 +327,7 @@ final class DeliveryEnd {
 
   private void settle(List<Op> ops, Settlement next, Op... ifLost) {
     Op.Nested txn = guarded(ops).otherwise(ifLost);
-    await(AckBatches.commit(session(), txn), new Ending(this, ops, next));
+    await(EndingTxn.commit(session(), txn), new Ending(this, ops, next));
   }
 
   private void await(CompletableFuture<Outcome<TxnResult>> request, Ending ending) {

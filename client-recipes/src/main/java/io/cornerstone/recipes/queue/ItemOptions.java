@@ -2,6 +2,7 @@ package io.cornerstone.recipes.queue;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +35,7 @@ public final class ItemOptions {
    * counts as zero, so a deadline may have passed already.
    */
   public ItemOptions withDelay(Duration delay) {
-    return new ItemOptions(priority, atLeastZero(delay), deduplicationKey, resends);
-  }
-
-  static Duration atLeastZero(Duration delay) {
-    return requireNonNull(delay, "delay").isNegative() ? Duration.ZERO : delay;
+    return new ItemOptions(priority, Arguments.atLeastZero(delay), deduplicationKey, resends);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.queue;
 
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.time.Duration;
 
 /**
@@ -26,8 +27,8 @@ public class PostponeException extends RuntimeException {
    * @param delay a negative one counts as zero
    */
   public PostponeException(Duration delay) {
-    super("postponed by " + Durations.text(ItemOptions.atLeastZero(delay)));
-    this.delay = ItemOptions.atLeastZero(delay);
+    super("postponed by " + Durations.text(Arguments.atLeastZero(delay)));
+    this.delay = Arguments.atLeastZero(delay);
   }
 
   /** The time after which the item comes again; not negative. */

@@ -29,6 +29,14 @@ record QueueSpec<T>(
     SharedAcks acks,
     CallerTransactions transactions,
     AtomicReference<Runnable> onFailure) {
+  /**
+   * The most items that one claim takes, except for the large claims of {@code ClaimSize}. With
+   * this size, {@code ClaimChain.candidatesMax} leaves room for a reserve of as many items again.
+   * That count is more cautious than etcd's, by which a large claim would have room for a reserve
+   * too.
+   */
+  static final int BATCH_MAX = 32;
+
   /** Longer delays saturate, so that their end fits into a key. */
   private static final long DELAY_MILLIS_MAX = Long.MAX_VALUE / 2;
 

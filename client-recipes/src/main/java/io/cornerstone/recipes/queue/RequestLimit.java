@@ -3,6 +3,7 @@ package io.cornerstone.recipes.queue;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.protocol.EtcdError;
 import io.cornerstone.recipes.internal.plumbing.Failures;
+import io.cornerstone.recipes.queue.internal.QueueAccess;
 import java.util.List;
 
 /**
@@ -10,7 +11,7 @@ import java.util.List;
  * of a cluster, but an operator can lower those. Belongs to the executor of {@link Takers}.
  */
 final class RequestLimit {
-  private static final Log LOG = Log.of(WorkQueue.class);
+  private static final Log LOG = QueueAccess.queueLog();
 
   private final String queue;
   private int itemsMax = Integer.MAX_VALUE;

@@ -22,14 +22,14 @@ final class SharedAcks {
   private record Part(
       Session session, Op.Nested txn, CompletableFuture<Outcome<TxnResult>> outcome) {}
 
-  /** Fewer than {@link Claims#BATCH_MAX}, since a full batch does not wait. */
+  /** Fewer than {@link QueueSpec#BATCH_MAX}, since a full batch does not wait. */
   @GuardedBy("this")
   private final List<Part> waiting = new ArrayList<>();
 
   @GuardedBy("this")
   private int requestsUnderWay;
 
-  /** As {@link AckBatches#commit}. */
+  /** As {@link EndingTxn#commit}. */
   CompletableFuture<Outcome<TxnResult>> commit(Session session, Op.Nested txn) {
     Part part = new Part(session, txn, new ParkingFuture<>());
     send(add(part));
@@ -39,7 +39,7 @@ final class SharedAcks {
   /** Returns the batch that is to be sent now, which may be empty. */
   private synchronized List<Part> add(Part part) {
     waiting.add(part);
-    return requestsUnderWay == 0 || waiting.size() == Claims.BATCH_MAX ? nextBatch() : List.of();
+    return requestsUnderWay == 0 || waiting.size() == QueueSpec.BATCH_MAX ? nextBatch() : List.of();
   }
 
   private synchronized List<Part> requestEnded() {
@@ -77,13 +77,13 @@ final class SharedAcks {
 
   private static void answered(List<Part> batch, TxnResult answer) {
     for (int i = 0; i < batch.size(); i++) {
-      batch.get(i).outcome().complete(new Outcome.Answered<>(AckBatches.part(answer, i), null));
+      batch.get(i).outcome().complete(new Outcome.Answered<>(EndingTxn.part(answer, i), null));
     }
   }
 
   private static void sendAlone(Part part, Throwable ofBatch) {
     var unused =
-        AckBatches.commit(part.session(), part.txn())
+        EndingTxn.commit(part.session(), part.txn())
             .thenApply(own -> ofBatch instanceof IndeterminateException e ? own.after(e) : own)
             .thenAccept(part.outcome()::complete);
   }

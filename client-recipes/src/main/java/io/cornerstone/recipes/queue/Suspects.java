@@ -10,6 +10,7 @@ import io.cornerstone.internal.text.Durations;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
+import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
@@ -37,7 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * for an item without a seat, would stop items of all other queues for ever.
  */
 final class Suspects {
-  private static final Log LOG = Log.of(Worker.class);
+  private static final Log LOG = QueueAccess.workerLog();
 
   private static final Duration SEAT_TIME_MAX = Duration.ofMinutes(5);
 

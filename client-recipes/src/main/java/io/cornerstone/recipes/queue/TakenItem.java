@@ -235,12 +235,12 @@ final class TakenItem<T> extends AbstractHold
 
   @Override
   public CompletableFuture<Void> nack(Duration delay) {
-    return giveBack(giveBacks.after(ItemOptions.atLeastZero(delay))).thenAccept(done -> {});
+    return giveBack(giveBacks.after(Arguments.atLeastZero(delay))).thenAccept(done -> {});
   }
 
   @Override
   public CompletableFuture<Void> postpone(Duration delay) {
-    Duration pause = ItemOptions.atLeastZero(delay);
+    Duration pause = Arguments.atLeastZero(delay);
     if (isHeld()) {
       postponement = pause;
     }

@@ -130,7 +130,7 @@ final class Takers<T> implements TakerLine.Listener {
   }
 
   CompletableFuture<List<Delivery<T>>> takeBatch(int count) {
-    return add(new Caller<>(Math.min(count, Claims.BATCH_MAX), true, items -> items));
+    return add(new Caller<>(Math.min(count, QueueSpec.BATCH_MAX), true, items -> items));
   }
 
   CompletableFuture<Optional<Delivery<T>>> tryTake() {

@@ -6,7 +6,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
+import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.testkit.simulation.SimulatedCluster;
@@ -98,7 +98,8 @@ class ShutdownInOutageSimulationTest {
           world.advance(Duration.ofSeconds(secondsOfOutage));
           var patient = start(app, patientCalls(app.coordinator));
           patient.put(
-              "coroutine", AsyncAccess.of(app.coordinator.lock("suspending")).enter(LONG, null));
+              "coroutine",
+              LockAccess.get().withoutThread(app.coordinator.lock("suspending")).enter(LONG, null));
           world.advance(SECOND);
           assertThat(patient).allSatisfy((name, call) -> assertThat(call).as(name).isNotDone());
 

@@ -130,7 +130,7 @@ abstract class WorkQueueContract {
             .get(1)
             .kvs()
             .get(0);
-    for (int size : new int[] {1, 3, 4, 16, Claims.BATCH_MAX}) {
+    for (int size : new int[] {1, 3, 4, 16, QueueSpec.BATCH_MAX}) {
       List<Bytes> slots =
           IntStream.range(0, size).mapToObj(i -> Bytes.of("jobs/taken/" + i)).toList();
       List<KeyValue> candidates =

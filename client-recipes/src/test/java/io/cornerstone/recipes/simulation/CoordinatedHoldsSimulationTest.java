@@ -15,8 +15,8 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LeaderTask;
-import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
 import io.cornerstone.recipes.coordinator.internal.AsyncEntry;
+import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.testkit.history.History;
@@ -205,7 +205,7 @@ class CoordinatedHoldsSimulationTest {
     Duration patience = random.nextInt(3) == 0 ? Duration.ofMillis(random.nextInt(20)) : WAIT;
     AsyncEntry entry =
         Blocking.await(
-                AsyncAccess.of(locks).enterAlone(WAIT.dividedBy(2)),
+                LockAccess.get().withoutThread(locks).enterAlone(WAIT.dividedBy(2)),
                 Deadline.after(patience, coordinator.client()))
             .orElseThrow();
     try {

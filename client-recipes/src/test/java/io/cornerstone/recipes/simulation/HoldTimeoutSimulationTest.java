@@ -20,6 +20,7 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
 import io.cornerstone.recipes.coordinator.internal.AsyncEntry;
+import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -122,7 +123,8 @@ class HoldTimeoutSimulationTest {
   void aFutureIsNotSaidToBeInterruptedAndKeepsTheLock() {
     Pair.run(
         pair -> {
-          AsyncAccess access = AsyncAccess.of(pair.anna.lock("a").withHoldTimeout(SECOND));
+          AsyncAccess access =
+              LockAccess.get().withoutThread(pair.anna.lock("a").withHoldTimeout(SECOND));
           AsyncEntry entry = pair.world.await(access.enterAlone(WAIT)).orElseThrow();
           try (CapturedLog log = new CapturedLog()) {
             var unused = entry.begin(() -> {});

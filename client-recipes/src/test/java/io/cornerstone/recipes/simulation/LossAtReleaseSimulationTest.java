@@ -11,8 +11,8 @@ import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
 import io.cornerstone.recipes.coordinator.internal.AsyncEntry;
+import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.testkit.simulation.RareDelays;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +56,9 @@ class LossAtReleaseSimulationTest {
     run(
         pair -> {
           AsyncEntry entry =
-              pair.world.await(AsyncAccess.of(pair.anna.lock("a")).enter(WAIT, null)).orElseThrow();
+              pair.world
+                  .await(LockAccess.get().withoutThread(pair.anna.lock("a")).enter(WAIT, null))
+                  .orElseThrow();
           deleteBeforeRelease(pair, entry.begin(() -> {}));
 
           assertThat(pair.world.await(entry.leave(null)))

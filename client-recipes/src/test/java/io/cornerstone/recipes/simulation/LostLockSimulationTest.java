@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
 import io.cornerstone.recipes.coordinator.internal.AsyncEntry;
+import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.testkit.simulation.RareDelays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -93,7 +93,8 @@ class LostLockSimulationTest {
           assertThatThrownBy(() -> access.run(SECOND, hold -> {}))
               .isInstanceOf(TimeoutException.class)
               .hasMessageContaining(expected);
-          assertThat(AsyncAccess.of(access).late(SECOND)).hasMessageContaining(expected);
+          assertThat(LockAccess.get().withoutThread(access).late(SECOND))
+              .hasMessageContaining(expected);
           stuck.end().complete(null);
           access.run(WAIT, hold -> {});
         });
@@ -107,7 +108,9 @@ class LostLockSimulationTest {
           RareDelays.switchOff(pair.world);
           CoordinatedAccess access = kind.of(pair.anna);
           AsyncEntry entry =
-              pair.world.await(AsyncAccess.of(access).enter(WAIT, null)).orElseThrow();
+              pair.world
+                  .await(LockAccess.get().withoutThread(access).enter(WAIT, null))
+                  .orElseThrow();
           expire(pair, entry.begin(() -> {}));
 
           assertThatThrownBy(() -> access.run(SECOND, hold -> {}))

@@ -4,12 +4,12 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
-import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.FairGate;
 import io.cornerstone.recipes.internal.thread.BlockingLock;
+import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,16 +34,12 @@ public record AsyncAccess(
     BlockingLock<Acquisition> lock,
     @Nullable Duration holdTimeout,
     Function<Hold, CoordinatedHold> wrap) {
-  public static AsyncAccess of(CoordinatedAccess access) {
-    return LockAccess.get().withoutThread(access);
-  }
-
   /**
    * The context of the calling thread, for work of a coordinator that goes on in other threads.
    * Closing admits the calls of a thread that has entered it.
    */
-  public static WorkContext contextOfCaller(Coordinator coordinator) {
-    return WorkContext.current().with(Context.workOf(coordinator.sessions()));
+  public static WorkContext contextOfCaller(SessionKeeper sessions) {
+    return WorkContext.current().with(Context.workOf(sessions));
   }
 
   /**

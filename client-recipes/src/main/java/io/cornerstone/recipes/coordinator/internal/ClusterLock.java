@@ -206,7 +206,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
     Keeper<DetachedHold> keeper =
         (same, title, hold, claim) -> new DetachedHold(same, title, hold, claim, tracker);
     Optional<DetachedHold> acquired = send(timeout, limit, tracker, keeper);
-    acquired.ifPresent(hold -> context.openHolds().add(this, hold));
+    acquired.ifPresent(hold -> OpenHolds.of(context).add(this, hold));
     return acquired;
   }
 
@@ -302,7 +302,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
           "a blocking call would wait forever for %s, which its coroutine holds; use withLockSuspending for both, or neither"
               .formatted(Printable.of(title())));
     }
-    Optional<String> kept = context.openHolds().keptObstacleTo(this);
+    Optional<String> kept = OpenHolds.of(context).keptObstacleTo(this);
     if (kept.isPresent()) { // A lock and a cohort lock of one name do not enter each other.
       throw new IllegalStateException(
           "this call would wait for %s, but %s; use either lock or cohortLock for that name"
@@ -314,7 +314,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
 
   @Override
   public String whyHeld() {
-    return context.openHolds().keptObstacleTo(this).map(cause -> "; " + cause).orElse("");
+    return OpenHolds.of(context).keptObstacleTo(this).map(cause -> "; " + cause).orElse("");
   }
 
   /** False for permits. */
@@ -383,8 +383,7 @@ public final class ClusterLock implements LockSource<Acquisition> {
                 + Durations.text(timeout)
                 + ": "
                 + obstacle
-                + context
-                    .openHolds()
+                + OpenHolds.of(context)
                     .describeOldest(this)
                     .map(origin -> "; " + origin)
                     .orElse("")));

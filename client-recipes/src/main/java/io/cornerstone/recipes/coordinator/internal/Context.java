@@ -4,7 +4,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Registration;
-import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.WorkInterceptor;
@@ -42,8 +41,7 @@ public record Context(
     Runner runner,
     Lifecycle lifecycle,
     Waits waits,
-    NameClaims names,
-    OpenHolds openHolds) {
+    NameClaims names) {
   public static Context of(Client client, CoordinatorOptions options) {
     requireConsistent(options);
     SessionKeeper sessions = startSessions(client, options);
@@ -81,8 +79,7 @@ public record Context(
         runner,
         lifecycle,
         new Waits(sessions, lifecycle, quota),
-        new NameClaims(sessions.client()),
-        new OpenHolds(Environment.of(client)));
+        new NameClaims(sessions.client()));
   }
 
   /**

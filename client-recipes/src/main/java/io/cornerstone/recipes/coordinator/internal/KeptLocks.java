@@ -35,7 +35,7 @@ public final class KeptLocks {
   KeptLocks() {}
 
   public static KeptLocks of(Context context) {
-    return context.openHolds().kept();
+    return OpenHolds.of(context).kept();
   }
 
   /** Keeps a lock that the calling thread holds, until any thread closes the result, once. */

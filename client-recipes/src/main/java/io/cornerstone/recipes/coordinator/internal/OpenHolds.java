@@ -3,6 +3,7 @@ package io.cornerstone.recipes.coordinator.internal;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.text.Durations;
+import io.cornerstone.recipes.session.internal.SessionAccess;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * DetachedHold} came from, for the message of a timeout, and has the {@link KeptLocks}.
  * Thread-safe.
  */
-public final class OpenHolds {
+final class OpenHolds {
   private final Environment environment;
 
   @GuardedBy("this")
@@ -27,8 +28,16 @@ public final class OpenHolds {
 
   private record Origin(ClusterLock lock, String thread, Instant time, long nanos) {}
 
-  OpenHolds(Environment environment) {
+  private OpenHolds(Environment environment) {
     this.environment = environment;
+  }
+
+  static OpenHolds of(Context context) {
+    return SessionAccess.get()
+        .attachment(
+            context.sessions(),
+            OpenHolds.class,
+            () -> new OpenHolds(Environment.of(context.client())));
   }
 
   /** Adds a hold that the calling thread has just acquired. */

@@ -8,9 +8,7 @@ import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.internal.text.Durations;
 import java.time.Duration;
 
-/**
- * Checks what users pass. Each method returns its argument, or throws with the parameter's name.
- */
+/** Checks what users pass. Each check returns its argument, or throws with the parameter's name. */
 public final class Arguments {
   private Arguments() {}
 
@@ -58,6 +56,11 @@ public final class Arguments {
   @CanIgnoreReturnValue
   public static Duration requireTimeout(Duration timeout) {
     return requirePositive(timeout, "timeout");
+  }
+
+  /** For a delay, which counts as zero if it is negative. */
+  public static Duration atLeastZero(Duration delay) {
+    return requireNonNull(delay, "delay").isNegative() ? Duration.ZERO : delay;
   }
 
   /** For the timeout of a wait. Zero is the shortest one, and is returned as it is. */

@@ -2,6 +2,7 @@ package io.cornerstone.recipes.queue.internal;
 
 import static java.util.Objects.requireNonNull;
 
+import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.work.Attempts;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
 import io.cornerstone.recipes.queue.Delivery;
@@ -9,6 +10,7 @@ import io.cornerstone.recipes.queue.PermanentFailureException;
 import io.cornerstone.recipes.queue.PostponeException;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.WorkQueue;
+import io.cornerstone.recipes.queue.Worker;
 import java.lang.invoke.MethodHandles;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -36,6 +38,16 @@ public abstract class QueueAccess {
       }
     }
     return requireNonNull(instance);
+  }
+
+  /** The logger with the name of {@link WorkQueue}, for its parts. */
+  public static Log queueLog() {
+    return Log.of(WorkQueue.class);
+  }
+
+  /** The logger with the name of {@link Worker}, for its parts. */
+  public static Log workerLog() {
+    return Log.of(Worker.class);
   }
 
   /** The rules for the attempts at an item or a timer. */

@@ -4,6 +4,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
 import io.cornerstone.recipes.coordinator.internal.AsyncEntry;
+import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.spring.LockTimeoutException;
 import io.cornerstone.spring.internal.Threads;
@@ -105,7 +106,7 @@ final class AsyncLocks {
 
     Call(LockedMethod.Request request, CallerContext caller, HeldCall.Body method) {
       this.request = request;
-      this.access = AsyncAccess.of(request.lock());
+      this.access = LockAccess.get().withoutThread(request.lock());
       this.caller = caller;
       this.method = method;
       this.call = new HeldCall(request.names());
