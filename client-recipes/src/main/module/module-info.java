@@ -13,11 +13,10 @@ module io.cornerstone.recipes {
 
   exports io.cornerstone.recipes;
   exports io.cornerstone.recipes.config;
-  exports io.cornerstone.recipes.coordinator.internal to
-      io.cornerstone.kotlin,
-      io.cornerstone.spring;
   exports io.cornerstone.recipes.discovery;
   exports io.cornerstone.recipes.election;
+  exports io.cornerstone.recipes.election.internal to
+      io.cornerstone.spring;
   exports io.cornerstone.recipes.group;
   exports io.cornerstone.recipes.grpc;
   exports io.cornerstone.recipes.internal.commit to
@@ -25,9 +24,9 @@ module io.cornerstone.recipes {
   exports io.cornerstone.recipes.internal.context to
       io.cornerstone.kotlin,
       io.cornerstone.spring;
-  exports io.cornerstone.recipes.internal.layout to
+  exports io.cornerstone.recipes.internal.coordinator to
       io.cornerstone.spring;
-  exports io.cornerstone.recipes.internal.layout.jobs to
+  exports io.cornerstone.recipes.internal.layout to
       io.cornerstone.spring;
   exports io.cornerstone.recipes.internal.plumbing to
       io.cornerstone.spring;
@@ -35,7 +34,12 @@ module io.cornerstone.recipes {
       io.cornerstone.spring;
   exports io.cornerstone.recipes.internal.work to
       io.cornerstone.spring;
+  exports io.cornerstone.recipes.job.internal.layout to
+      io.cornerstone.spring;
   exports io.cornerstone.recipes.lock;
+  exports io.cornerstone.recipes.lock.internal to
+      io.cornerstone.kotlin,
+      io.cornerstone.spring;
   exports io.cornerstone.recipes.observe.micrometer;
   exports io.cornerstone.recipes.observe.opentelemetry;
   exports io.cornerstone.recipes.pubsub;
@@ -47,13 +51,15 @@ module io.cornerstone.recipes {
 
   // A qualified export does not reach a jar on the class path, where Surefire puts the dependencies
   // of tests. An open package does at run time, and stays hidden from the compiler.
-  opens io.cornerstone.recipes.coordinator.internal;
+  opens io.cornerstone.recipes.election.internal;
   opens io.cornerstone.recipes.internal.commit;
   opens io.cornerstone.recipes.internal.context;
+  opens io.cornerstone.recipes.internal.coordinator;
   opens io.cornerstone.recipes.internal.layout;
-  opens io.cornerstone.recipes.internal.layout.jobs;
   opens io.cornerstone.recipes.internal.plumbing;
   opens io.cornerstone.recipes.internal.watch;
   opens io.cornerstone.recipes.internal.work;
+  opens io.cornerstone.recipes.job.internal.layout;
+  opens io.cornerstone.recipes.lock.internal;
   opens io.cornerstone.recipes.session.internal;
 }

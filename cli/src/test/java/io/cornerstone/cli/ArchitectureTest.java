@@ -11,16 +11,16 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.cornerstone.client.internal.GrpcClient;
-import io.cornerstone.recipes.coordinator.internal.quota.QuotaWarning;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobStore;
-import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
-import io.cornerstone.recipes.internal.contention.ReleaseRequests;
-import io.cornerstone.recipes.internal.meters.DueItems;
-import io.cornerstone.recipes.internal.meters.FrontItems;
-import io.cornerstone.recipes.internal.meters.ItemCount;
+import io.cornerstone.recipes.internal.hold.ReleaseRequests;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Failures;
+import io.cornerstone.recipes.internal.quota.QuotaWarning;
 import io.cornerstone.recipes.internal.shared.ThisProcess;
+import io.cornerstone.recipes.job.internal.JobStore;
+import io.cornerstone.recipes.queue.internal.count.DueItems;
+import io.cornerstone.recipes.queue.internal.count.FrontItems;
+import io.cornerstone.recipes.queue.internal.count.ItemCount;
+import io.cornerstone.recipes.timer.internal.TimerStore;
 import java.time.Instant;
 import java.util.Random;
 import java.util.concurrent.ForkJoinPool;
@@ -67,7 +67,7 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(
             resideInAPackage("io.cornerstone.recipes..internal..")
-                .and(not(resideInAPackage("io.cornerstone.recipes.internal.layout..")))
+                .and(not(resideInAPackage("io.cornerstone.recipes..internal.layout..")))
                 // An operator's commands use the same transactions as the recipes.
                 .and(not(belongToAnyOf(JobStore.class, TimerStore.class, ReleaseRequests.class)))
                 // The tools count and warn as the recipes do.

@@ -5,8 +5,8 @@ import io.cornerstone.kotlin.internal.fromThisThread
 import io.cornerstone.kotlin.internal.working
 import io.cornerstone.recipes.CoordinatedHold
 import io.cornerstone.recipes.Coordinator
-import io.cornerstone.recipes.coordinator.internal.AsyncAccess
 import io.cornerstone.recipes.internal.context.LogContext
+import io.cornerstone.recipes.lock.internal.AsyncLock
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.launch
@@ -42,7 +42,7 @@ public fun Coordinator.runOnce(name: String, timeout: kotlin.time.Duration, work
  * @throws InterruptedException if an interrupt has cancelled the work
  */
 public fun <T> Coordinator.runSuspending(work: suspend CoroutineScope.() -> T): T {
-  val context = working(AsyncAccess.contextOfCaller(sessions())) + fromThisThread(LogContext.ofThisThread()::enter)
+  val context = working(AsyncLock.contextOfCaller(sessions())) + fromThisThread(LogContext.ofThisThread()::enter)
   var outcome: Result<T>? = null
   var interrupt: InterruptedException? = null
   runBlocking {

@@ -5,21 +5,21 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.base.Throwables;
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.text.Printable;
-import io.cornerstone.recipes.coordinator.internal.Acquisition;
-import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
-import io.cornerstone.recipes.coordinator.internal.AwaitedStage;
-import io.cornerstone.recipes.coordinator.internal.ClusterLock;
-import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.coordinator.internal.DetachedHold;
-import io.cornerstone.recipes.coordinator.internal.KeptLocks;
-import io.cornerstone.recipes.coordinator.internal.LockAccess;
-import io.cornerstone.recipes.coordinator.internal.LockedRun;
 import io.cornerstone.recipes.internal.commit.LockScope;
+import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
-import io.cornerstone.recipes.internal.thread.BlockingLock;
-import io.cornerstone.recipes.internal.thread.KeepableLock;
 import io.cornerstone.recipes.internal.work.RunningWork.Activity;
+import io.cornerstone.recipes.lock.internal.Acquisition;
+import io.cornerstone.recipes.lock.internal.AsyncLock;
+import io.cornerstone.recipes.lock.internal.AwaitedStage;
+import io.cornerstone.recipes.lock.internal.ClusterLock;
+import io.cornerstone.recipes.lock.internal.DetachedHold;
+import io.cornerstone.recipes.lock.internal.KeptLocks;
+import io.cornerstone.recipes.lock.internal.LockAccess;
+import io.cornerstone.recipes.lock.internal.LockedRun;
+import io.cornerstone.recipes.lock.internal.thread.BlockingLock;
+import io.cornerstone.recipes.lock.internal.thread.KeepableLock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -50,7 +50,7 @@ public class CoordinatedAccess {
     LockAccess.register(
         new LockAccess() {
           @Override
-          public AsyncAccess withoutThread(CoordinatedAccess access) {
+          public AsyncLock withoutThread(CoordinatedAccess access) {
             return access.withoutThread();
           }
 
@@ -319,8 +319,8 @@ public class CoordinatedAccess {
     }
   }
 
-  private AsyncAccess withoutThread() {
-    return new AsyncAccess(
+  private AsyncLock withoutThread() {
+    return new AsyncLock(
         context,
         cluster,
         lock,

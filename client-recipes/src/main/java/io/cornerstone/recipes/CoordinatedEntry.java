@@ -1,9 +1,9 @@
 package io.cornerstone.recipes;
 
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.coordinator.internal.Lifecycle;
-import io.cornerstone.recipes.coordinator.internal.NameUse;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.coordinator.Lifecycle;
+import io.cornerstone.recipes.internal.coordinator.NameUse;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;

@@ -5,13 +5,13 @@ import static java.util.Objects.requireNonNull;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.coordinator.internal.GroupFollowing;
-import io.cornerstone.recipes.coordinator.internal.NameUse;
 import io.cornerstone.recipes.group.Group;
 import io.cornerstone.recipes.group.GroupListener;
 import io.cornerstone.recipes.group.GroupMember;
 import io.cornerstone.recipes.group.Membership;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.coordinator.NameUse;
+import io.cornerstone.recipes.internal.follow.GroupFollowing;
 import java.util.List;
 
 /**

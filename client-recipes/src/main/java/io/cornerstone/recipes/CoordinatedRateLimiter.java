@@ -1,8 +1,6 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.coordinator.internal.limiter.LatestRates;
-import io.cornerstone.recipes.coordinator.internal.limiter.Limiter;
+import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.internal.layout.Rate;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.Subject;
@@ -10,6 +8,8 @@ import io.cornerstone.recipes.internal.meters.Meters;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.shared.SharedStates;
+import io.cornerstone.recipes.limiter.internal.LatestRates;
+import io.cornerstone.recipes.limiter.internal.Limiter;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,12 +1,12 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.recipes.coordinator.internal.Acquisition;
-import io.cornerstone.recipes.coordinator.internal.ClusterLock;
-import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.internal.contention.ContenderList;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.ephemeral.ContenderList;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
-import io.cornerstone.recipes.internal.thread.ThreadReadWriteLock;
 import io.cornerstone.recipes.lock.ReadWriteLock;
+import io.cornerstone.recipes.lock.internal.Acquisition;
+import io.cornerstone.recipes.lock.internal.ClusterLock;
+import io.cornerstone.recipes.lock.internal.thread.ThreadReadWriteLock;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 

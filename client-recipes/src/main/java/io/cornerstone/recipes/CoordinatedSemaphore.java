@@ -1,11 +1,11 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.recipes.coordinator.internal.ClusterLock;
-import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.internal.contention.ContenderList;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.ephemeral.ContenderList;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.lock.Semaphore;
+import io.cornerstone.recipes.lock.internal.ClusterLock;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
 

@@ -2,7 +2,7 @@ package io.cornerstone.recipes;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.IndeterminateException;
-import io.cornerstone.recipes.coordinator.internal.Context;
+import io.cornerstone.recipes.internal.coordinator.Context;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;

@@ -7,11 +7,11 @@ import io.cornerstone.client.Bytes;
 import io.cornerstone.client.IndeterminateException;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.coordinator.internal.NameUse;
-import io.cornerstone.recipes.coordinator.internal.Subscription;
 import io.cornerstone.recipes.internal.commit.CallerTransactions.Recipe;
 import io.cornerstone.recipes.internal.commit.DeferredWrite;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.coordinator.NameUse;
+import io.cornerstone.recipes.internal.follow.Subscription;
 import io.cornerstone.recipes.pubsub.Topic;
 import java.util.function.Consumer;
 

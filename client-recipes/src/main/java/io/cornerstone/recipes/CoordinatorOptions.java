@@ -3,7 +3,7 @@ package io.cornerstone.recipes;
 import static com.google.common.base.Preconditions.checkArgument;
 import static java.util.Objects.requireNonNull;
 
-import io.cornerstone.recipes.internal.contention.HeldWork;
+import io.cornerstone.recipes.internal.hold.HeldWork;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.shared.ThisProcess;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Guard;
-import io.cornerstone.recipes.internal.contention.HeldWork;
+import io.cornerstone.recipes.internal.hold.HeldWork;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;

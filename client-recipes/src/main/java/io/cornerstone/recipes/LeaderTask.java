@@ -1,10 +1,10 @@
 package io.cornerstone.recipes;
 
-import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.coordinator.internal.LeaderLoop;
-import io.cornerstone.recipes.coordinator.internal.LeaderWork;
-import io.cornerstone.recipes.coordinator.internal.NameUse;
-import io.cornerstone.recipes.coordinator.internal.Supervising;
+import io.cornerstone.recipes.election.internal.LeaderLoop;
+import io.cornerstone.recipes.election.internal.LeaderWork;
+import io.cornerstone.recipes.election.internal.Supervising;
+import io.cornerstone.recipes.internal.coordinator.Context;
+import io.cornerstone.recipes.internal.coordinator.NameUse;
 import io.cornerstone.recipes.internal.work.Runner;
 import io.cornerstone.recipes.internal.work.Tasks;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
-import io.cornerstone.recipes.coordinator.internal.partitions.OwnedPartition;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.partition.internal.OwnedPartition;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;

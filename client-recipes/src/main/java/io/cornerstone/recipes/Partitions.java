@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Registration;
-import io.cornerstone.recipes.coordinator.internal.Context;
-import io.cornerstone.recipes.coordinator.internal.partitions.PartitionMember;
-import io.cornerstone.recipes.coordinator.internal.partitions.PartitionWork;
+import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.recipes.internal.layout.PartitionKeys;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
+import io.cornerstone.recipes.partition.internal.PartitionMember;
+import io.cornerstone.recipes.partition.internal.PartitionWork;
 import java.util.Map;
 import java.util.Set;
 import java.util.zip.CRC32;

@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.internal.text.Printable;
-import io.cornerstone.recipes.internal.layout.cron.Cron;
-import io.cornerstone.recipes.internal.layout.cron.QuartzSpelling;
+import io.cornerstone.recipes.internal.layout.schedule.Cron;
+import io.cornerstone.recipes.internal.layout.schedule.QuartzSpelling;
 import io.cornerstone.recipes.internal.layout.schedule.ScheduleAccess;
 import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
 import io.cornerstone.recipes.internal.plumbing.Arguments;

@@ -1,10 +1,10 @@
 package io.cornerstone.recipes;
 
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
 import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
-import io.cornerstone.recipes.internal.layout.timers.TimerState;
 import io.cornerstone.recipes.queue.ItemFailure;
+import io.cornerstone.recipes.timer.internal.TimerStore;
+import io.cornerstone.recipes.timer.internal.layout.TimerState;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -16,9 +16,11 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.cornerstone.client.fake.AndroidGuava;
 import io.cornerstone.recipes.config.LiveConfig;
 import io.cornerstone.recipes.config.internal.ConfigAccess;
-import io.cornerstone.recipes.coordinator.internal.LockAccess;
-import io.cornerstone.recipes.internal.layout.cron.QuartzSpelling;
+import io.cornerstone.recipes.lock.internal.LockAccess;
 import io.cornerstone.recipes.pubsub.internal.TopicAccess;
+import io.cornerstone.recipes.queue.Delivery;
+import io.cornerstone.recipes.queue.QueueCounts;
+import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.internal.QueueAccess;
 import io.cornerstone.recipes.session.EphemeralKey;
 import io.cornerstone.recipes.session.internal.SessionAccess;
@@ -48,11 +50,14 @@ class ArchitectureTest {
   /** The layers of ARCHITECTURE.md, from the bottom up, as patterns of packages. */
   private static final List<String> LAYERS =
       List.of(
-          VALUES + "|internal\\.(plumbing|watch|layout.*|context|meters|commit)",
+          VALUES
+              + "|internal\\.(plumbing|watch|layout.*|context|meters|commit)|(job|timer)\\.internal\\.layout",
           "session.*|internal\\.shared",
-          "internal\\.(contention|barrier|thread|work)",
+          "internal\\.(ephemeral|hold|contention|work)|lock\\.internal\\.thread|sync\\.internal\\.barrier",
           "lock|election|queue.*|discovery|group|config.*|pubsub.*|sync|grpc|observe\\..*",
-          FACADE + "|coordinator\\.internal.*");
+          FACADE
+              + "|internal\\.(coordinator|follow|quota)"
+              + "|(lock|election|sync|job|timer|partition|limiter)\\.internal");
 
   /** Public types cannot move. These count as part of another package, with their nested types. */
   private static final Map<String, List<Class<?>>> HOMES =
@@ -69,18 +74,22 @@ class ArchitectureTest {
               ReleaseOutcome.class,
               ReleaseRequest.class,
               TimerCounts.class),
-          "internal.contention",
+          "internal.hold",
           List.of(Hold.class),
           "internal.work",
           List.of(WorkInterceptor.class),
           "discovery",
           List.of(EphemeralKey.class),
-          "coordinator.internal",
-          List.of(CoordinatedHold.class, CoordinatorOptions.class),
-          "coordinator.internal.partitions",
-          List.of(CoordinatedQueue.Handler.class, PartitionHold.Conversion.class),
-          "coordinator.internal.schedule",
-          List.of(JobOptions.class, JobRun.class),
+          "queue.internal",
+          List.of(Delivery.class, QueueCounts.class, QueueOptions.class),
+          "internal.coordinator",
+          List.of(
+              CoordinatedHold.class,
+              CoordinatedQueue.Handler.class,
+              CoordinatorOptions.class,
+              JobOptions.class,
+              JobRun.class,
+              PartitionHold.Conversion.class),
           "internal.layout.schedule",
           List.of(Schedule.class));
 
@@ -108,8 +117,6 @@ class ArchitectureTest {
         .ignoreDependency(equivalentTo(QueueAccess.class), resideInAPackage(ROOT + "queue"))
         .ignoreDependency(equivalentTo(SessionAccess.class), resideInAPackage(ROOT + "session"))
         .ignoreDependency(LockAccess.class, CoordinatedAccess.class)
-        // It logs under the name of the public class.
-        .ignoreDependency(QuartzSpelling.class, Schedule.class)
         .check(CLASSES);
   }
 

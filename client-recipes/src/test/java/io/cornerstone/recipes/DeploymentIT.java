@@ -8,7 +8,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.internal.layout.JobKeys;
-import io.cornerstone.recipes.internal.layout.jobs.JobView;
+import io.cornerstone.recipes.job.internal.layout.JobView;
 import io.cornerstone.recipes.queue.Delivery;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.recipes.queue.Worker;

@@ -16,7 +16,7 @@ import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.internal.text.SizeErrors;
 import io.cornerstone.recipes.ReleaseRequest;
-import io.cornerstone.recipes.internal.contention.ReleaseRequests;
+import io.cornerstone.recipes.internal.hold.ReleaseRequests;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.session.Session;

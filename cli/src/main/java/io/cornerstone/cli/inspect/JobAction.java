@@ -1,7 +1,7 @@
 package io.cornerstone.cli.inspect;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.recipes.coordinator.internal.schedule.JobStore;
+import io.cornerstone.recipes.job.internal.JobStore;
 
 /** What an operator can do with a job. */
 public enum JobAction {

@@ -2,8 +2,8 @@ package io.cornerstone.cli.inspect;
 
 import io.cornerstone.recipes.JobRecord;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.internal.layout.jobs.HistoryLine;
-import io.cornerstone.recipes.internal.layout.jobs.JobView;
+import io.cornerstone.recipes.job.internal.layout.HistoryLine;
+import io.cornerstone.recipes.job.internal.layout.JobView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

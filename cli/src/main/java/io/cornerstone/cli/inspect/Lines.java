@@ -13,7 +13,7 @@ import io.cornerstone.cli.inspect.Participant.Role;
 import io.cornerstone.cli.inspect.RecipeId.Shape;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.recipes.internal.contention.ReleaseRequests;
+import io.cornerstone.recipes.internal.hold.ReleaseRequests;
 import io.cornerstone.recipes.internal.layout.HolderRule;
 import io.cornerstone.recipes.internal.layout.HolderRule.Place;
 import io.cornerstone.recipes.internal.layout.HolderRule.Request;

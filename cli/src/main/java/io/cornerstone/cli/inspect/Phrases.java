@@ -1,7 +1,7 @@
 package io.cornerstone.cli.inspect;
 
-import io.cornerstone.recipes.internal.layout.jobs.HistoryLine;
-import io.cornerstone.recipes.internal.layout.jobs.JobView;
+import io.cornerstone.recipes.job.internal.layout.HistoryLine;
+import io.cornerstone.recipes.job.internal.layout.JobView;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

@@ -4,7 +4,7 @@ import io.cornerstone.cli.inspect.WorkProblem.Kind;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.StuckRun;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
-import io.cornerstone.recipes.internal.meters.FrontItems;
+import io.cornerstone.recipes.queue.internal.count.FrontItems;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,7 +5,7 @@ import io.cornerstone.client.kv.GetOptions;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
-import io.cornerstone.recipes.internal.layout.timers.TimerState;
+import io.cornerstone.recipes.timer.internal.layout.TimerState;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

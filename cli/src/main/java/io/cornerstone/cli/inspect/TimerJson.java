@@ -4,9 +4,9 @@ import static io.cornerstone.cli.inspect.RecipeJson.addBytes;
 import static io.cornerstone.cli.inspect.RecipeJson.addTime;
 
 import com.google.gson.JsonObject;
-import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
 import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
-import io.cornerstone.recipes.internal.layout.timers.TimerState;
+import io.cornerstone.recipes.timer.internal.TimerStore;
+import io.cornerstone.recipes.timer.internal.layout.TimerState;
 
 /** The JSON of timers and delayed items, by the rules of {@link RecipeJson}. */
 public final class TimerJson {

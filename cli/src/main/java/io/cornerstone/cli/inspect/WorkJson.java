@@ -7,10 +7,10 @@ import static io.cornerstone.cli.inspect.RecipeJson.array;
 import com.google.gson.JsonObject;
 import io.cornerstone.recipes.internal.layout.OnceRecord;
 import io.cornerstone.recipes.internal.layout.PartitionFailures;
-import io.cornerstone.recipes.internal.layout.jobs.HistoryLine;
-import io.cornerstone.recipes.internal.layout.jobs.JobState;
-import io.cornerstone.recipes.internal.layout.jobs.JobView;
 import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
+import io.cornerstone.recipes.job.internal.layout.HistoryLine;
+import io.cornerstone.recipes.job.internal.layout.JobState;
+import io.cornerstone.recipes.job.internal.layout.JobView;
 
 /** The part of {@link RecipeJson} for jobs, partitions, rate limiters and work that runs once. */
 final class WorkJson {

@@ -2,10 +2,10 @@ package io.cornerstone.kotlin.internal
 
 import io.cornerstone.recipes.CoordinatedAccess
 import io.cornerstone.recipes.CoordinatedHold
-import io.cornerstone.recipes.coordinator.internal.AsyncAccess
-import io.cornerstone.recipes.coordinator.internal.AsyncEntry
-import io.cornerstone.recipes.coordinator.internal.AwaitedStage
-import io.cornerstone.recipes.coordinator.internal.LockAccess
+import io.cornerstone.recipes.lock.internal.AsyncEntry
+import io.cornerstone.recipes.lock.internal.AsyncLock
+import io.cornerstone.recipes.lock.internal.AwaitedStage
+import io.cornerstone.recipes.lock.internal.LockAccess
 import kotlinx.coroutines.CancellationException
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
@@ -63,7 +63,7 @@ internal suspend fun isUnconfined(): Boolean {
   return dispatcher == null || dispatcher === Dispatchers.Unconfined
 }
 
-private suspend fun enter(access: AsyncAccess, timeout: Duration?): AsyncEntry? {
+private suspend fun enter(access: AsyncLock, timeout: Duration?): AsyncEntry? {
   val wait = access.enter(timeout, currentCoroutineContext()[Entered]?.entry)
   try {
     return wait.await().orElse(null)

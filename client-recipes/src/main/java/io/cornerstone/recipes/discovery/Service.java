@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.internal.contention.KeptKey;
+import io.cornerstone.recipes.internal.ephemeral.KeptKey;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.Subject;
 import io.cornerstone.recipes.internal.plumbing.Arguments;

@@ -2,7 +2,7 @@ package io.cornerstone.recipes.discovery;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.recipes.internal.contention.KeptKey;
+import io.cornerstone.recipes.internal.ephemeral.KeptKey;
 import java.util.concurrent.CompletableFuture;
 
 /**

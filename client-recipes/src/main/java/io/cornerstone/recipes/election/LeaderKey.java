@@ -3,8 +3,8 @@ package io.cornerstone.recipes.election;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.lease.LeaseState;
 import io.cornerstone.internal.text.Log;
-import io.cornerstone.recipes.internal.contention.ContenderKey;
-import io.cornerstone.recipes.internal.contention.WritableKey;
+import io.cornerstone.recipes.internal.ephemeral.ContenderKey;
+import io.cornerstone.recipes.internal.hold.WritableKey;
 import java.util.concurrent.CompletableFuture;
 
 /** The key of a leader. Its value is the proclaimed one. */

@@ -2,11 +2,11 @@ package io.cornerstone.recipes.lock;
 
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.contention.ContenderKey;
 import io.cornerstone.recipes.internal.contention.JointAcquirer;
-import io.cornerstone.recipes.internal.contention.JointHold;
-import io.cornerstone.recipes.internal.contention.OwnedKey;
-import io.cornerstone.recipes.internal.contention.QueueRule;
+import io.cornerstone.recipes.internal.ephemeral.ContenderKey;
+import io.cornerstone.recipes.internal.ephemeral.QueueRule;
+import io.cornerstone.recipes.internal.hold.JointHold;
+import io.cornerstone.recipes.internal.hold.OwnedKey;
 import io.cornerstone.recipes.session.Session;
 import java.util.ArrayList;
 import java.util.HashSet;

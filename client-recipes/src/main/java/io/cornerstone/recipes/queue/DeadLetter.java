@@ -5,6 +5,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.StoredFailure;
+import io.cornerstone.recipes.queue.internal.take.Backlog;
 import java.util.Optional;
 
 /**

@@ -20,6 +20,7 @@ import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Retry;
+import io.cornerstone.recipes.queue.internal.QueueSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

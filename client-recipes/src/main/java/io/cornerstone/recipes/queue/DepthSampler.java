@@ -10,6 +10,7 @@ import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.shared.SharedStates;
+import io.cornerstone.recipes.queue.internal.count.ItemCounts;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

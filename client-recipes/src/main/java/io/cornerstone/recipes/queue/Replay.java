@@ -16,6 +16,8 @@ import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.plumbing.Failures;
 import io.cornerstone.recipes.internal.plumbing.Retry;
+import io.cornerstone.recipes.queue.internal.count.ItemCounts;
+import io.cornerstone.recipes.queue.internal.put.Admission;
 import io.cornerstone.recipes.queue.internal.scan.ItemStateChange;
 import io.cornerstone.recipes.queue.internal.scan.ScanStart;
 import java.util.List;

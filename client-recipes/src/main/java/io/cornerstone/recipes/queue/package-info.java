@@ -27,8 +27,9 @@
  *    several acknowledgements into one request. HandlerOffers repeats an offer that the executor
  *    rejects right after the end of another handler.
  *
- * The ranges of step 2 are in the package internal.scan, and step 4 is in internal.line. The
- * workers of the coordinator pass their own arguments through internal.QueueAccess.
+ * The packages below internal follow these steps: put has step 1, take has steps 2 and 3 with their
+ * ranges in scan, line has step 4, and delivery has step 5. The counts are in count. The workers of
+ * the coordinator pass their own arguments through internal.QueueAccess.
  *
  * HungHandlers logs handlers that hang, and writes a StuckMark for one that outlasts its timeout.
  * DueItems finds the delayed items whose time has come, and FrontItems the ages of the ready ones.

@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.internal.contention.KeptKey;
+import io.cornerstone.recipes.internal.ephemeral.KeptKey;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import java.util.concurrent.CompletableFuture;
 

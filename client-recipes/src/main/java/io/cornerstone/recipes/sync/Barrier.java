@@ -7,10 +7,10 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.PutOptions;
 import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.recipes.internal.barrier.Lowering;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.watch.RangeFollower;
 import io.cornerstone.recipes.session.Session;
+import io.cornerstone.recipes.sync.internal.barrier.Lowering;
 import java.util.concurrent.CompletableFuture;
 
 /**

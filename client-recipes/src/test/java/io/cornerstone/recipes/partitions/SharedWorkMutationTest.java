@@ -15,8 +15,8 @@ class SharedWorkMutationTest extends PlantedBugs {
   static {
     Class<?> faults = PartitionFaultSimulationTest.class;
     Class<?> moves = RebalancingSimulationTest.class;
-    String store = "coordinator/internal/partitions/PartitionStore";
-    String owned = "coordinator/internal/partitions/OwnedPartition";
+    String store = "partition/internal/PartitionStore";
+    String owned = "partition/internal/OwnedPartition";
     plant(
         "a hand-over does not wait for the work",
         faults,
@@ -48,35 +48,34 @@ class SharedWorkMutationTest extends PlantedBugs {
     plant(
         "an outdated checkpoint counts",
         counts,
-        "coordinator/internal/partitions/Generations",
+        "partition/internal/Generations",
         " && one.modRevision() > since)",
         ")");
     plant(
         "half a conversion counts",
         counts,
-        "coordinator/internal/partitions/Generations",
+        "partition/internal/Generations",
         "if (source.isPresent())",
         "if (false)");
     plant(
         "a late conversion overwrites",
         counts,
-        "coordinator/internal/partitions/CountChange",
+        "partition/internal/CountChange",
         "Op.when(isUnchanged(source, revision))",
         "Op.when()");
     plant(
         "a late claim stays",
         moves,
-        "coordinator/internal/partitions/Ownership",
+        "partition/internal/Ownership",
         "known.revision() < releasedRevision",
         "true");
     plant(
         "a closing instance keeps its share",
         ClosingInstanceSimulationTest.class,
-        "coordinator/internal/partitions/PartitionMember",
+        "partition/internal/PartitionMember",
         "steps.execute(this::drain)",
         "{}");
-    String member =
-        "src/main/java/io/cornerstone/recipes/coordinator/internal/partitions/PartitionMember.java";
+    String member = "src/main/java/io/cornerstone/recipes/partition/internal/PartitionMember.java";
     List<Mutation.Edit> claims = // Either of the two guards is enough.
         List.of(
             new Mutation.Edit(member, "steps.execute(this::drain)", "{}"),
@@ -85,7 +84,7 @@ class SharedWorkMutationTest extends PlantedBugs {
     plant(
         "a dead member keeps its share",
         moves,
-        "coordinator/internal/partitions/Evictions",
+        "partition/internal/Evictions",
         "!share.due().isEmpty()",
         "false");
     plant(
@@ -97,10 +96,10 @@ class SharedWorkMutationTest extends PlantedBugs {
     plant(
         "a consumer does not wait for its predecessor",
         OrderedQueuesSimulationTest.class,
-        "coordinator/internal/partitions/InOrderConsumer",
+        "partition/internal/InOrderConsumer",
         "awaitPredecessor();",
         "");
-    String bids = "coordinator/internal/limiter/Reservations";
+    String bids = "limiter/internal/Reservations";
     plant(
         "spans of a limiter overlap",
         RateSimulationTest.class,
@@ -111,7 +110,7 @@ class SharedWorkMutationTest extends PlantedBugs {
     plant(
         "a late permit is granted",
         callers,
-        "coordinator/internal/limiter/Limiter",
+        "limiter/internal/Limiter",
         "now - rate.burstNanos() - LATENESS_NANOS",
         "0");
     plant("a distant process starves", callers, bids, "losses > LOSSES_MAX", "false");

@@ -6,7 +6,7 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.coordinator.internal.LockAccess;
+import io.cornerstone.recipes.lock.internal.LockAccess;
 import io.cornerstone.recipes.queue.ItemOptions;
 import io.cornerstone.recipes.queue.QueueOptions;
 import io.cornerstone.testkit.simulation.SimulatedCluster;

@@ -10,6 +10,7 @@ import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.SimulatedEtcd;
 import io.cornerstone.recipes.TappedClient;
+import io.cornerstone.recipes.queue.internal.delivery.TakenItem;
 import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.Simulation;
 import io.cornerstone.testkit.simulation.Traffic;

@@ -10,6 +10,7 @@ import io.cornerstone.recipes.SimulatedEtcd;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.queue.internal.line.LineView;
+import io.cornerstone.recipes.queue.internal.put.PutBatch;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.simulation.RareDelays;
 import io.cornerstone.testkit.simulation.Simulation;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.queue.internal.QueueSpec;
 import io.cornerstone.recipes.session.SessionKeeper;
 import io.cornerstone.testkit.cluster.TestCluster;
 import io.cornerstone.testkit.simulation.SimulatedCluster;

@@ -7,6 +7,7 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.StuckRun;
+import io.cornerstone.recipes.queue.internal.delivery.TakenItem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;

@@ -17,6 +17,8 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.LossCause;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
+import io.cornerstone.recipes.queue.internal.QueueSpec;
+import io.cornerstone.recipes.queue.internal.take.ClaimChain;
 import io.cornerstone.recipes.session.SessionKeeper;
 import java.time.Duration;
 import java.util.ArrayList;

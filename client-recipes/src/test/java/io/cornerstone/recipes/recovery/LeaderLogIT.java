@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.cornerstone.client.Client;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.LeaderTask;
-import io.cornerstone.recipes.coordinator.internal.LeaderLoop;
+import io.cornerstone.recipes.election.internal.LeaderLoop;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

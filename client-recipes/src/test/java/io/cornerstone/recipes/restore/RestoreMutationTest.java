@@ -71,7 +71,7 @@ class RestoreMutationTest extends PlantedBugs {
               "() -> {}"),
           new Mutation(
               "a restored key acknowledges a put to a queue",
-              RECIPES + "queue/PutBatch.java",
+              RECIPES + "queue/internal/put/PutBatch.java",
               " || key.get().modRevision() <= writer.modRevision()",
               ""));
 

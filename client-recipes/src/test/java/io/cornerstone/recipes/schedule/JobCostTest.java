@@ -10,7 +10,7 @@ import io.cornerstone.client.watch.WatchEnd;
 import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.JobRun;
 import io.cornerstone.recipes.SimulatedEtcd;
-import io.cornerstone.recipes.coordinator.internal.schedule.Preferences;
+import io.cornerstone.recipes.job.internal.Preferences;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

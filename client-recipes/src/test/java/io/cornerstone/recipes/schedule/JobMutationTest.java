@@ -9,8 +9,7 @@ import java.util.List;
  * Runs with {@code -Dmutations}.
  */
 class JobMutationTest extends PlantedBugs {
-  private static final String SOURCES =
-      "src/main/java/io/cornerstone/recipes/coordinator/internal/schedule/";
+  private static final String SOURCES = "src/main/java/io/cornerstone/recipes/job/internal/";
 
   @Override
   protected List<Mutation> mutations() {

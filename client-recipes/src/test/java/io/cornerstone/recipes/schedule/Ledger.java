@@ -10,7 +10,7 @@ import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.internal.layout.JobKeys;
-import io.cornerstone.recipes.internal.layout.jobs.HistoryLine;
+import io.cornerstone.recipes.job.internal.layout.HistoryLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

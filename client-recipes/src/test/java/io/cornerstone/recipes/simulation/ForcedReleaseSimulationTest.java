@@ -18,7 +18,7 @@ import io.cornerstone.recipes.ReleaseOutcome;
 import io.cornerstone.recipes.TappedClient;
 import io.cornerstone.recipes.election.Election;
 import io.cornerstone.recipes.election.Leadership;
-import io.cornerstone.recipes.internal.contention.ReleaseRequests;
+import io.cornerstone.recipes.internal.hold.ReleaseRequests;
 import io.cornerstone.recipes.lock.Mutex;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.testkit.simulation.RareDelays;

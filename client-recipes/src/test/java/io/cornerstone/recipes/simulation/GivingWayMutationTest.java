@@ -10,10 +10,10 @@ import java.util.stream.Stream;
  * write wait notes. Runs with {@code -Dmutations=}.
  */
 class GivingWayMutationTest extends PlantedBugs {
-  private static final String INTERNAL = "src/main/java/io/cornerstone/recipes/internal/";
-  private static final String CHECK = INTERNAL + "contention/DeadlockCheck.java";
-  private static final String HABITS = INTERNAL + "thread/ThreadHabits.java";
-  private static final String WAITS = INTERNAL + "thread/NestedWaits.java";
+  private static final String RECIPES = "src/main/java/io/cornerstone/recipes/";
+  private static final String CHECK = RECIPES + "internal/contention/DeadlockCheck.java";
+  private static final String HABITS = RECIPES + "lock/internal/thread/ThreadHabits.java";
+  private static final String WAITS = RECIPES + "lock/internal/thread/NestedWaits.java";
 
   private static final List<Mutation> OF_THE_CHECK =
       List.of(

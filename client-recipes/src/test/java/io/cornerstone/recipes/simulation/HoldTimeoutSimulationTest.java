@@ -18,9 +18,9 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.CurrentWork;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.HoldTimeoutException;
-import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
-import io.cornerstone.recipes.coordinator.internal.AsyncEntry;
-import io.cornerstone.recipes.coordinator.internal.LockAccess;
+import io.cornerstone.recipes.lock.internal.AsyncEntry;
+import io.cornerstone.recipes.lock.internal.AsyncLock;
+import io.cornerstone.recipes.lock.internal.LockAccess;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -123,7 +123,7 @@ class HoldTimeoutSimulationTest {
   void aFutureIsNotSaidToBeInterruptedAndKeepsTheLock() {
     Pair.run(
         pair -> {
-          AsyncAccess access =
+          AsyncLock access =
               LockAccess.get().withoutThread(pair.anna.lock("a").withHoldTimeout(SECOND));
           AsyncEntry entry = pair.world.await(access.enterAlone(WAIT)).orElseThrow();
           try (CapturedLog log = new CapturedLog()) {

@@ -14,7 +14,7 @@ import io.cornerstone.recipes.CoordinatorOptions;
 import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.PartitionHold;
 import io.cornerstone.recipes.Partitions;
-import io.cornerstone.recipes.coordinator.internal.LeaderLoop;
+import io.cornerstone.recipes.election.internal.LeaderLoop;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.recovery.CapturedLog;
 import java.time.Duration;

@@ -7,8 +7,8 @@ import java.util.List;
 /** Plants bugs in the wait for an earlier round. Runs with {@code -Dmutations=}. */
 class UnfinishedRoundsMutationTest extends PlantedBugs {
   private static final String RECIPES = "src/main/java/io/cornerstone/recipes/";
-  private static final String ROUNDS = RECIPES + "coordinator/internal/UnfinishedRounds.java";
-  private static final String STRAGGLERS = RECIPES + "internal/barrier/Stragglers.java";
+  private static final String ROUNDS = RECIPES + "sync/internal/UnfinishedRounds.java";
+  private static final String STRAGGLERS = RECIPES + "sync/internal/barrier/Stragglers.java";
 
   @Override
   protected List<Mutation> mutations() {

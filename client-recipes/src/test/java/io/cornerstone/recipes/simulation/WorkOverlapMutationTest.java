@@ -9,7 +9,7 @@ import java.util.List;
  * build. Runs with {@code -Dmutations}.
  */
 class WorkOverlapMutationTest extends PlantedBugs {
-  private static final String SOURCES = "src/main/java/io/cornerstone/recipes/internal/contention/";
+  private static final String SOURCES = "src/main/java/io/cornerstone/recipes/internal/hold/";
 
   @Override
   protected List<Mutation> mutations() {

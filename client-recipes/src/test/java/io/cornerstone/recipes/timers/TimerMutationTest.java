@@ -6,10 +6,9 @@ import java.util.List;
 
 /** The simulations must detect each of these bugs. Runs with {@code -Dmutations}. */
 class TimerMutationTest extends PlantedBugs {
-  private static final String SOURCES =
-      "src/main/java/io/cornerstone/recipes/coordinator/internal/timers/";
+  private static final String SOURCES = "src/main/java/io/cornerstone/recipes/timer/internal/";
   private static final String LAYOUT =
-      "src/main/java/io/cornerstone/recipes/internal/layout/timers/";
+      "src/main/java/io/cornerstone/recipes/timer/internal/layout/";
 
   @Override
   protected List<Mutation> mutations() {

@@ -12,10 +12,10 @@ import io.cornerstone.recipes.CoordinatedTimers;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.JobOptions;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
-import io.cornerstone.recipes.coordinator.internal.AsyncEntry;
-import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.recipes.internal.plumbing.Blocking;
+import io.cornerstone.recipes.lock.internal.AsyncEntry;
+import io.cornerstone.recipes.lock.internal.AsyncLock;
+import io.cornerstone.recipes.lock.internal.LockAccess;
 import io.cornerstone.recipes.partitions.App;
 import io.cornerstone.recipes.queue.QueueOptions;
 import java.time.Duration;
@@ -135,7 +135,7 @@ enum WorkKind {
 
   /** Does what the Spring starter does for a method that returns a future. */
   private static void runLent(CoordinatedAccess lock, App.Code work) throws Exception {
-    AsyncAccess access = LockAccess.get().withoutThread(lock);
+    AsyncLock access = LockAccess.get().withoutThread(lock);
     Client client = access.context().client();
     AsyncEntry entry = Blocking.get(client, access.enterAlone(Duration.ofMinutes(2))).orElseThrow();
     var unused = entry.begin(() -> {});

@@ -14,7 +14,7 @@ import io.cornerstone.client.maintenance.StatusResult;
 import io.cornerstone.client.observe.CallObserver;
 import io.cornerstone.client.observe.ClientObserver;
 import io.cornerstone.client.txn.Op;
-import io.cornerstone.recipes.coordinator.internal.quota.QuotaWarning;
+import io.cornerstone.recipes.internal.quota.QuotaWarning;
 import io.cornerstone.testkit.cluster.TestCluster;
 import java.time.Duration;
 import java.time.Instant;

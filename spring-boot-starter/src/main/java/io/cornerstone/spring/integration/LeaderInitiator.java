@@ -4,7 +4,7 @@ import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LeaderTask;
-import io.cornerstone.recipes.coordinator.internal.Supervising;
+import io.cornerstone.recipes.election.internal.Supervising;
 import io.cornerstone.spring.internal.Phases;
 import io.cornerstone.spring.internal.ReadyStart;
 import java.util.List;

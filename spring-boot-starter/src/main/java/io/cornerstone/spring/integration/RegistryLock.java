@@ -5,7 +5,7 @@ import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.CoordinatedLock;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
-import io.cornerstone.recipes.coordinator.internal.LockAccess;
+import io.cornerstone.recipes.lock.internal.LockAccess;
 import io.cornerstone.spring.internal.Calls;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,7 +1,7 @@
 package io.cornerstone.spring.internal;
 
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.coordinator.internal.Lifecycle;
+import io.cornerstone.recipes.internal.coordinator.Lifecycle;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;

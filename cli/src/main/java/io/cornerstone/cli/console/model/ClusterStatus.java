@@ -7,7 +7,7 @@ import io.cornerstone.client.cluster.MemberListResult;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.maintenance.StatusResult;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.recipes.coordinator.internal.quota.QuotaWarning;
+import io.cornerstone.recipes.internal.quota.QuotaWarning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -8,7 +8,7 @@ import io.cornerstone.cli.inspect.JobAction;
 import io.cornerstone.cli.inspect.Phrases;
 import io.cornerstone.cli.inspect.RecipeKeys;
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.coordinator.internal.quota.QuotaWarning;
+import io.cornerstone.recipes.internal.quota.QuotaWarning;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.cornerstone.cli.inspect.Page;
 import io.cornerstone.cli.inspect.RecipeJson;
 import io.cornerstone.cli.inspect.TimerJson;
 import io.cornerstone.cli.inspect.TimerList;
-import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
+import io.cornerstone.recipes.timer.internal.TimerStore;
 import java.time.Clock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

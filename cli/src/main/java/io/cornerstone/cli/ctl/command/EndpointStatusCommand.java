@@ -5,7 +5,7 @@ import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.maintenance.StatusResult;
-import io.cornerstone.recipes.coordinator.internal.quota.QuotaWarning;
+import io.cornerstone.recipes.internal.quota.QuotaWarning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;

@@ -6,7 +6,7 @@ import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.cli.inspect.JobAction;
 import io.cornerstone.cli.inspect.Recipe;
 import io.cornerstone.cli.inspect.RecipeId;
-import io.cornerstone.recipes.internal.layout.jobs.JobView;
+import io.cornerstone.recipes.job.internal.layout.JobView;
 import java.time.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

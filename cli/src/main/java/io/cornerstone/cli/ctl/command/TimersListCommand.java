@@ -5,7 +5,7 @@ import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.cli.inspect.Page;
 import io.cornerstone.cli.inspect.TimerJson;
 import io.cornerstone.cli.inspect.TimerList;
-import io.cornerstone.recipes.coordinator.internal.timers.TimerStore;
+import io.cornerstone.recipes.timer.internal.TimerStore;
 import java.time.Clock;
 import java.util.List;
 import picocli.CommandLine.Command;

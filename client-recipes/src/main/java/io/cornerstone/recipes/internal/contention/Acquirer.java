@@ -1,6 +1,8 @@
 package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.client.Bytes;
+import io.cornerstone.recipes.internal.ephemeral.ContenderKey;
+import io.cornerstone.recipes.internal.ephemeral.QueueRule;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
@@ -49,7 +51,7 @@ public final class Acquirer<T> implements Contention<T> {
   }
 
   /** As {@link #acquire()}, and runs a short action when it first has to wait for others. */
-  CompletableFuture<T> acquire(Runnable whenBlocked) {
+  public CompletableFuture<T> acquire(Runnable whenBlocked) {
     Contender<T> contender = contender(held -> held, null);
     contender.whenBlocked(whenBlocked);
     return contender.start();

@@ -9,6 +9,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.recipes.internal.ephemeral.Contenders;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.layout.WaitNote;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;

@@ -6,6 +6,7 @@ import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.recipes.internal.contention.JointAcquirer.Part;
+import io.cornerstone.recipes.internal.ephemeral.QueueRule;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,6 +8,7 @@ import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.recipes.internal.contention.KeptWatches.Update;
+import io.cornerstone.recipes.internal.ephemeral.QueueRule;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

@@ -9,6 +9,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.client.watch.WatchEvent;
+import io.cornerstone.recipes.internal.ephemeral.QueueRule;
 import java.util.Optional;
 
 /**

@@ -14,6 +14,8 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.internal.ephemeral.ContenderSearch;
+import io.cornerstone.recipes.internal.ephemeral.QueueRule;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import java.util.ArrayDeque;
 import java.util.Collection;

@@ -15,6 +15,8 @@ import io.cornerstone.recipes.internal.contention.KeptWatches.Scope;
 import io.cornerstone.recipes.internal.contention.KeptWatches.Subscription;
 import io.cornerstone.recipes.internal.contention.KeptWatches.Update;
 import io.cornerstone.recipes.internal.contention.PositionRule.Next;
+import io.cornerstone.recipes.internal.ephemeral.ContenderKey;
+import io.cornerstone.recipes.internal.ephemeral.QueueRule;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;
 import io.cornerstone.recipes.internal.watch.KeyWatch;

@@ -1,6 +1,7 @@
 package io.cornerstone.recipes.internal.contention;
 
 import io.cornerstone.internal.text.Log;
+import io.cornerstone.recipes.internal.ephemeral.QueueRule;
 import io.cornerstone.recipes.internal.layout.Subject;
 import io.cornerstone.recipes.internal.plumbing.Once;
 import io.cornerstone.recipes.session.Session;

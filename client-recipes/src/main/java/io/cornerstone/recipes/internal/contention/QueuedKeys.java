@@ -8,6 +8,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.recipes.internal.ephemeral.ContenderKey;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

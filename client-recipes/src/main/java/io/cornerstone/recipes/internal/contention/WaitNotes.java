@@ -5,6 +5,8 @@ import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.recipes.internal.ephemeral.ContenderKey;
+import io.cornerstone.recipes.internal.ephemeral.JointDeletion;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.WaitNote;
 import io.cornerstone.recipes.internal.plumbing.Failures;

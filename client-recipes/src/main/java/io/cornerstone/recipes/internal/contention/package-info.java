@@ -1,17 +1,11 @@
 /**
- * Contention for locks, permits and leaderships. Not API. {@link
- * io.cornerstone.recipes.internal.contention.Contender} acquires them; {@link
- * io.cornerstone.recipes.internal.contention.OwnedKey} holds them.
+ * The wait for a lock, a permit or a leadership, which all recipes with a queue of contenders
+ * share. The keys are in {@code internal.ephemeral}, and what follows the admission is in {@code
+ * internal.hold}. Not API.
  *
- * <h2>A lock</h2>
+ * <h2>An acquisition</h2>
  *
- * <p>{@code Coordinator.lock} returns a {@code CoordinatedLock}, and sends no request. Its {@code
- * run} enters a {@code thread.ThreadLock}, which makes the lock reentrant and lets only one thread
- * of the process contend. That thread asks {@code ClusterLock}, which waits for a session and
- * acquires a {@code lock.Mutex} with it. The work then runs on the caller's thread, under an {@code
- * Acquisition}.
- *
- * <p>Semaphores, read-write locks and elections take the following steps too.
+ * <p>These are the steps of a lock. Semaphores, read-write locks and elections take them too.
  *
  * <ol>
  *   <li>{@code lock.Mutex} starts a {@code Contender}. Its first transaction creates the key of the
@@ -31,7 +25,7 @@
  * </ol>
  *
  * <p>A request for several names waits in all their queues. {@code DeadlockCheck} finds out when it
- * must give way, from the notes that {@code thread.NestedWaits} writes for nested locks. {@code
+ * must give way, from the notes that {@code NestedWaits} writes for nested locks. {@code
  * JointDeletion} deletes its keys with one write.
  *
  * <p>A caller that blocks on the result of an acquisition or a release runs these steps itself

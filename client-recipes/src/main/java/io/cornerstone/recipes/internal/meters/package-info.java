@@ -1,4 +1,4 @@
-/** Plumbing that measures holds, handlers and queues for observers. Not API. */
+/** Plumbing that measures waits and holds for observers. Not API. */
 @NullMarked
 package io.cornerstone.recipes.internal.meters;
 

@@ -24,9 +24,8 @@
  *       running jobs.
  *   <li>{@code Fields}: the codec of all values with lines {@code field=text}.
  *   <li>{@code Arguments}: the checks of names, counts and durations.
- *   <li>{@code contention.AbstractHold}, {@code HeldWork}: run work under any hold, and stop it in
- *       time.
- *   <li>{@code thread.ThreadLock}: the one {@code java.util.concurrent.locks.Lock}, behind {@code
+ *   <li>{@code hold.AbstractHold}, {@code HeldWork}: run work under any hold, and stop it in time.
+ *   <li>{@code ThreadLock}: the one {@code java.util.concurrent.locks.Lock}, behind {@code
  *       Mutex.asLock} and the coordinator's locks.
  * </ul>
  *

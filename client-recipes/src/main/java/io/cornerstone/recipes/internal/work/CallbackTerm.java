@@ -2,7 +2,7 @@ package io.cornerstone.recipes.internal.work;
 
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.Hold;
-import io.cornerstone.recipes.internal.contention.HeldWork;
+import io.cornerstone.recipes.internal.hold.HeldWork;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 

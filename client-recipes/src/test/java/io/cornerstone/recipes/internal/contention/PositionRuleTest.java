@@ -14,6 +14,7 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.recipes.internal.contention.KeptWatches.Update;
 import io.cornerstone.recipes.internal.contention.PositionRule.Next;
 import io.cornerstone.recipes.internal.contention.PositionRule.Watch;
+import io.cornerstone.recipes.internal.ephemeral.QueueRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

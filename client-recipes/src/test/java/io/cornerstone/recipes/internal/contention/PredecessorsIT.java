@@ -12,6 +12,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.OpResult;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
+import io.cornerstone.recipes.internal.ephemeral.QueueRule;
 import io.cornerstone.testkit.junit.WithCluster;
 import java.time.Duration;
 import java.util.List;

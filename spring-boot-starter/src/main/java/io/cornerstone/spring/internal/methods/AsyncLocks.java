@@ -2,10 +2,10 @@ package io.cornerstone.spring.internal.methods;
 
 import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.ParkingFuture;
-import io.cornerstone.recipes.coordinator.internal.AsyncAccess;
-import io.cornerstone.recipes.coordinator.internal.AsyncEntry;
-import io.cornerstone.recipes.coordinator.internal.LockAccess;
 import io.cornerstone.recipes.internal.plumbing.Failures;
+import io.cornerstone.recipes.lock.internal.AsyncEntry;
+import io.cornerstone.recipes.lock.internal.AsyncLock;
+import io.cornerstone.recipes.lock.internal.LockAccess;
 import io.cornerstone.spring.LockTimeoutException;
 import io.cornerstone.spring.internal.Threads;
 import java.util.List;
@@ -98,7 +98,7 @@ final class AsyncLocks {
   /** One call. Its steps follow one another, on changing threads. */
   private final class Call {
     private final LockedMethod.Request request;
-    private final AsyncAccess access;
+    private final AsyncLock access;
     private final CallerContext caller;
     private final HeldCall.Body method;
     private final HeldCall call;

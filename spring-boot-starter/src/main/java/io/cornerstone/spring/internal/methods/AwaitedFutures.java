@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.Waiting;
-import io.cornerstone.recipes.coordinator.internal.AwaitedStage;
+import io.cornerstone.recipes.lock.internal.AwaitedStage;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;

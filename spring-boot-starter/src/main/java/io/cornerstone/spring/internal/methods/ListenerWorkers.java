@@ -6,7 +6,7 @@ import io.cornerstone.client.txn.Op;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.coordinator.internal.Lifecycle;
+import io.cornerstone.recipes.internal.coordinator.Lifecycle;
 import io.cornerstone.recipes.internal.plumbing.Deadline;
 import io.cornerstone.recipes.internal.work.Lanes;
 import io.cornerstone.recipes.internal.work.WorkerSeries;

@@ -4,7 +4,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.recipes.CoordinatedAccess;
 import io.cornerstone.recipes.CoordinatedHold;
 import io.cornerstone.recipes.Coordinator;
-import io.cornerstone.recipes.coordinator.internal.LockAccess;
+import io.cornerstone.recipes.lock.internal.LockAccess;
 import io.cornerstone.spring.LockTimeoutException;
 import io.cornerstone.spring.UnderLock;
 import java.lang.reflect.Method;

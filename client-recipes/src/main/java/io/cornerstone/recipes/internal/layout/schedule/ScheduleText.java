@@ -3,7 +3,6 @@ package io.cornerstone.recipes.internal.layout.schedule;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.Schedule;
-import io.cornerstone.recipes.internal.layout.cron.Cron;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

@@ -13,7 +13,7 @@ import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.client.watch.WatchListener;
 import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.environment.ParkingFuture;
-import io.cornerstone.recipes.internal.contention.ContenderKey;
+import io.cornerstone.recipes.internal.ephemeral.ContenderKey;
 import io.cornerstone.recipes.internal.layout.ContenderNames;
 import io.cornerstone.recipes.internal.plumbing.Retry;
 import io.cornerstone.recipes.internal.plumbing.SerialExecutor;

@@ -1,5 +1,0 @@
-/** Warnings of a store that nears its quota, for applications and tools. */
-@NullMarked
-package io.cornerstone.recipes.coordinator.internal.quota;
-
-import org.jspecify.annotations.NullMarked;

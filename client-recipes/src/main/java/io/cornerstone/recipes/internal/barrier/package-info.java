@@ -1,5 +1,0 @@
-/** The wait at a barrier, and the rounds of a double barrier. Not API. */
-@NullMarked
-package io.cornerstone.recipes.internal.barrier;
-
-import org.jspecify.annotations.NullMarked;
