@@ -73,6 +73,21 @@ final class MinimalStage<T extends @Nullable Object> extends CompletableFuture<T
   }
 
   @Override
+  public T resultNow() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Throwable exceptionNow() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public State state() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
   public boolean complete(T value) {
     throw new UnsupportedOperationException();
   }

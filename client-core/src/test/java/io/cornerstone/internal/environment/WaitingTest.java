@@ -4,10 +4,15 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
@@ -169,6 +174,26 @@ class WaitingTest {
     assertThat(stage.toCompletableFuture().handle((value, failure) -> failure).join())
         .isInstanceOf(CompletionException.class)
         .hasCauseInstanceOf(IllegalStateException.class);
+  }
+
+  /** Fails when a new JDK refuses a further question. */
+  @Test
+  void minimalStageRefusesTheQuestionsThatTheJdksRefuses() {
+    assertThat(refusedBy(ParkingFuture.completedFuture(1).minimalCompletionStage()))
+        .contains("join")
+        .containsExactlyInAnyOrderElementsOf(refusedBy(CompletableFuture.completedStage(1)));
+  }
+
+  private static List<String> refusedBy(CompletionStage<?> stage) {
+    return Stream.of(CompletableFuture.class.getMethods())
+        .filter(method -> method.getDeclaringClass() != Object.class)
+        .filter(method -> method.getParameterCount() == 0)
+        .filter(
+            method ->
+                catchThrowable(() -> method.invoke(stage)) instanceof InvocationTargetException e
+                    && e.getCause() instanceof UnsupportedOperationException)
+        .map(Method::getName)
+        .toList();
   }
 
   /** A wait for the pool's own kind of task could run that task on the test's thread. */
