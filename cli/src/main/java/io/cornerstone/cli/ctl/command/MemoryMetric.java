@@ -17,9 +17,8 @@ final class MemoryMetric {
   /** Returns the resident memory in bytes; 0 if it is not available. */
   static double residentBytes(String address) {
     URI uri = URI.create((address.contains("://") ? address : "http://" + address) + "/metrics");
-    HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     HttpRequest request = HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(5)).build();
-    try {
+    try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       return read(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
     } catch (IOException e) {
       return 0;
