@@ -55,18 +55,21 @@ class NestedNamesTest {
 
   @Test
   void aConsumerThatHasToReadThemWarnsOnce() {
-    try (CapturedLog log = new CapturedLog()) {
-      QueueRig.run(
-          rig -> {
+    QueueRig.run(
+        rig -> {
+          try (CapturedLog log = new CapturedLog()) {
             fill(rig, "q/ready");
             for (int i = 0; i < 2; i++) {
               rig.await(rig.queue.put("job"));
               rig.await(rig.await(rig.queue.take()).ack());
             }
-          });
 
-      assertThat(log.lines("of the queue q,")).singleElement().asString().contains("q/ready/body/");
-    }
+            assertThat(log.lines("of the queue q,"))
+                .singleElement()
+                .asString()
+                .contains("q/ready/body/");
+          }
+        });
   }
 
   /** Leaves items in every state. */
