@@ -6,6 +6,7 @@ import io.cornerstone.client.Registration;
 import io.cornerstone.internal.environment.Environment;
 import io.cornerstone.internal.environment.LeaseWork;
 import io.cornerstone.internal.environment.PageTurns;
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.ProcessFacts;
 import io.cornerstone.internal.environment.TimeLimits;
 import java.time.Duration;
@@ -37,6 +38,11 @@ public final class ProcessExecutor extends AbstractExecutorService
   private final LeaseWork leaseWork = new LeaseWork(this);
   private final PageTurns pageTurns = new PageTurns();
   private final ProcessThreads threads;
+
+  /** Completes once this executor is shut down and has nothing left to run. */
+  private final CompletableFuture<Void> drained = new ParkingFuture<>();
+
+  private int unfinished; // Tasks and timers that run once.
   private boolean isShutdown;
   private boolean isStopped; // Runs not even the tasks that are queued.
 
@@ -57,10 +63,26 @@ public final class ProcessExecutor extends AbstractExecutorService
     requireNonNull(task, "task");
     threads.execute(
         () -> {
-          if (!isStopped) {
-            task.run();
+          try {
+            if (!isStopped) {
+              task.run();
+            }
+          } finally {
+            finished();
           }
         });
+    unfinished++;
+  }
+
+  private void finished() {
+    unfinished--;
+    completeIfDrained();
+  }
+
+  private void completeIfDrained() {
+    if (isStopped || (isShutdown && unfinished == 0)) {
+      drained.complete(null);
+    }
   }
 
   @Override
@@ -100,6 +122,9 @@ public final class ProcessExecutor extends AbstractExecutorService
       throw new RejectedExecutionException("the executor is shut down");
     }
     timer.start();
+    if (!timer.isPeriodic()) {
+      unfinished++;
+    }
     return timer;
   }
 
@@ -107,6 +132,7 @@ public final class ProcessExecutor extends AbstractExecutorService
   @Override
   public void shutdown() {
     isShutdown = true;
+    completeIfDrained();
   }
 
   /** Runs no further tasks. */
@@ -114,6 +140,7 @@ public final class ProcessExecutor extends AbstractExecutorService
   public List<Runnable> shutdownNow() {
     isShutdown = true;
     isStopped = true;
+    completeIfDrained();
     return List.of();
   }
 
@@ -124,12 +151,14 @@ public final class ProcessExecutor extends AbstractExecutorService
 
   @Override
   public boolean isTerminated() {
-    return isShutdown;
+    return drained.isDone() || (isShutdown && threads.hasEnded());
   }
 
+  /** Waits in simulated time. The tasks of a killed process never run, so it ends the wait too. */
   @Override
-  public boolean awaitTermination(long timeout, TimeUnit unit) {
-    return isShutdown;
+  public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
+    await(ParkingFuture.anyOf(drained, threads.ended()), unit.toNanos(timeout));
+    return isTerminated();
   }
 
   @Override
@@ -216,10 +245,21 @@ public final class ProcessExecutor extends AbstractExecutorService
       cancelTimer = threads.schedule(dueNanos - threads.nanos(), this::fire);
     }
 
+    boolean isPeriodic() {
+      return periodNanos != 0;
+    }
+
+    @Override
+    protected void done() {
+      if (!isPeriodic()) {
+        finished();
+      }
+    }
+
     private void fire() {
-      if (isStopped || (isShutdown && periodNanos != 0)) {
+      if (isStopped || (isShutdown && isPeriodic())) {
         cancel(false);
-      } else if (periodNanos == 0) {
+      } else if (!isPeriodic()) {
         run();
       } else if (runAndReset()) {
         dueNanos = periodNanos > 0 ? dueNanos + periodNanos : threads.nanos() - periodNanos;

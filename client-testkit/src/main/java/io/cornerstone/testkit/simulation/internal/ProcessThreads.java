@@ -1,5 +1,6 @@
 package io.cornerstone.testkit.simulation.internal;
 
+import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.environment.ProcessFacts;
 import io.cornerstone.internal.environment.TimeLimits;
 import io.cornerstone.testkit.simulation.internal.env.SimClock;
@@ -7,6 +8,7 @@ import io.cornerstone.testkit.simulation.internal.env.SimEvents;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
@@ -28,10 +30,10 @@ public final class ProcessThreads implements Executor {
   private final BlockingThreads blocking;
   private final ProcessFacts facts;
   private final List<Runnable> held = new ArrayList<>(); // Tasks that became due during a pause.
+  private final CompletableFuture<Void> ended = new ParkingFuture<>();
   private long pausedUntil;
   private long jumpedMillis;
   private long timerFirings;
-  private boolean hasEnded;
 
   /** Receives what must not happen in a simulation. */
   public interface Guard {
@@ -124,7 +126,7 @@ public final class ProcessThreads implements Executor {
   }
 
   private void run(Runnable task) {
-    if (hasEnded) {
+    if (hasEnded()) {
       return;
     }
     if (events.now() < pausedUntil) {
@@ -164,11 +166,15 @@ public final class ProcessThreads implements Executor {
 
   /** Ends the process. No further task runs. */
   public void end() {
-    hasEnded = true;
     held.clear();
+    ended.complete(null);
+  }
+
+  CompletableFuture<Void> ended() {
+    return ended;
   }
 
   public boolean hasEnded() {
-    return hasEnded;
+    return ended.isDone();
   }
 }
