@@ -9,6 +9,8 @@ import java.sql.Statement;
 
 /** The code of {@code docs/recipes/work.md}. */
 abstract class WorkPage extends Surroundings {
+  private static final ScopedValue<String> WORK_NAME = ScopedValue.newInstance();
+
   abstract void audit(String line);
 
   void onStop(Connection connection) throws SQLException {
@@ -22,6 +24,19 @@ abstract class WorkPage extends Surroundings {
     CoordinatorOptions traced =
         CoordinatorOptions.DEFAULT.withInterceptor(new OpenTelemetryInterceptor(openTelemetry));
     return traced;
+  }
+
+  CoordinatorOptions scopedValue() {
+    CoordinatorOptions scoped =
+        CoordinatorOptions.DEFAULT.withInterceptor(
+            work ->
+                ScopedValue.where(WORK_NAME, work.name())
+                    .call(
+                        () -> {
+                          work.proceed();
+                          return null;
+                        }));
+    return scoped;
   }
 
   CoordinatorOptions interceptor() {
