@@ -95,20 +95,20 @@ class ResizedSemaphoreSimulationTest {
 
   @Test
   void theDifferenceIsLoggedOnce() {
-    try (CapturedLog log = new CapturedLog()) {
-      Simulation.run(
-          1,
-          world -> {
+    Simulation.run(
+        1,
+        world -> {
+          try (CapturedLog log = new CapturedLog()) {
             Session session = world.await(Session.open(world.cluster(1).newClient()));
             for (int size : List.of(3, 3, 5, 5, 5)) {
               assertThat(request(world, session, size)).isCompleted();
             }
-          });
 
-      assertThat(log.lines("the semaphore s"))
-          .singleElement()
-          .asString()
-          .contains("has 5 permits here, and 3 for another contender");
-    }
+            assertThat(log.lines("the semaphore s"))
+                .singleElement()
+                .asString()
+                .contains("has 5 permits here, and 3 for another contender");
+          }
+        });
   }
 }
