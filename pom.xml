@@ -92,8 +92,7 @@
     <docker-java.version>3.7.1</docker-java.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <archunit.version>1.5.1</archunit.version>
-    <!-- Version 2 lays out lambdas differently, and would rewrite over 800 files. Spotless cannot run 1.37. -->
-    <google-java-format.version>1.36.1</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <checkstyle.version>14.6.0</checkstyle.version>
 
     <!-- ErrorProne's warnings fail nothing, and take two fifths of its time. -Derrorprone.warnings= shows them. -->

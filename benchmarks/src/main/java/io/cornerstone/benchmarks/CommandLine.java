@@ -44,13 +44,12 @@ public final class CommandLine {
   public <T> List<T> select(String name, T[] all, Function<T, String> argument, String otherwise) {
     String words = text(name, otherwise);
     return Arrays.stream(words.split(",", -1))
-        .map(
-            word ->
-                Arrays.stream(all)
-                    .filter(one -> argument.apply(one).equals(word))
-                    .findAny()
-                    .orElseThrow(
-                        () -> new IllegalArgumentException(name + " does not know '" + word + "'")))
+        .map(word ->
+            Arrays.stream(all)
+                .filter(one -> argument.apply(one).equals(word))
+                .findAny()
+                .orElseThrow(
+                    () -> new IllegalArgumentException(name + " does not know '" + word + "'")))
         .distinct()
         .toList();
   }

@@ -29,13 +29,11 @@ public final class PeerTable {
   public void add(String name, PeerResult result) {
     result
         .values()
-        .forEach(
-            (metric, value) ->
-                lines
-                    .computeIfAbsent(
-                        new Line(result.title(), metric), line -> new LinkedHashMap<>())
-                    .computeIfAbsent(name, client -> new ArrayList<>())
-                    .add(value));
+        .forEach((metric, value) ->
+            lines
+                .computeIfAbsent(new Line(result.title(), metric), line -> new LinkedHashMap<>())
+                .computeIfAbsent(name, client -> new ArrayList<>())
+                .add(value));
   }
 
   public void print(PrintStream out) {

@@ -58,12 +58,11 @@ record ConfigSource(
 
   static ConfigSource of(Map<String, String> values) {
     ConfigSource source = new ConfigSource();
-    values.forEach(
-        (name, value) -> {
-          boolean isQuotable = ConfigReader.NAMES.contains(name) || Setting.isPlain(name, value);
-          String label = isQuotable ? name : "one that may be a password";
-          source.put(name, ConfigFile.clean(name, value), label);
-        });
+    values.forEach((name, value) -> {
+      boolean isQuotable = ConfigReader.NAMES.contains(name) || Setting.isPlain(name, value);
+      String label = isQuotable ? name : "one that may be a password";
+      source.put(name, ConfigFile.clean(name, value), label);
+    });
     return source;
   }
 
@@ -79,12 +78,11 @@ record ConfigSource(
     ConfigSource source = new ConfigSource();
     Map<String, Setting> last = new TreeMap<>();
     ConfigFile.read(file).forEach(setting -> last.put(setting.name(), setting));
-    last.forEach(
-        (name, setting) -> {
-          boolean isQuotable = ConfigReader.NAMES.contains(name) || setting.isQuotable();
-          String place = isQuotable ? name + " in " : "line " + setting.line() + " of ";
-          source.put(name, setting.value(), place + file);
-        });
+    last.forEach((name, setting) -> {
+      boolean isQuotable = ConfigReader.NAMES.contains(name) || setting.isQuotable();
+      String place = isQuotable ? name + " in " : "line " + setting.line() + " of ";
+      source.put(name, setting.value(), place + file);
+    });
     source.fromFile.addAll(source.values.keySet());
     return source;
   }
@@ -129,18 +127,16 @@ record ConfigSource(
     } else if (comesFrom("user", ETCDCTL_USER) && !values.containsKey("password-file")) {
       etcdctl.put(ETCDCTL_PASSWORD, "password");
     }
-    etcdctl.forEach(
-        (variable, name) -> {
-          if (!values.containsKey(name)) {
-            wanted.add(variable.replaceFirst("_", "."));
-          }
-        });
-    environment.forEach(
-        (variable, value) -> {
-          if (isSet(value) && !variable.startsWith(OURS) && !etcdctl.containsKey(variable)) {
-            Spelling.nearest(variable, wanted).ifPresent(meant -> refuse(variable, meant));
-          }
-        });
+    etcdctl.forEach((variable, name) -> {
+      if (!values.containsKey(name)) {
+        wanted.add(variable.replaceFirst("_", "."));
+      }
+    });
+    environment.forEach((variable, value) -> {
+      if (isSet(value) && !variable.startsWith(OURS) && !etcdctl.containsKey(variable)) {
+        Spelling.nearest(variable, wanted).ifPresent(meant -> refuse(variable, meant));
+      }
+    });
   }
 
   private static void refuse(String variable, String meant) {
@@ -177,17 +173,15 @@ record ConfigSource(
 
   private static ConfigSource ofOurs(Map<String, String> environment) {
     ConfigSource source = new ConfigSource();
-    environment.forEach(
-        (variable, value) -> {
-          if (variable.startsWith(OURS)
-              && !variable.equals(FILE)
-              && isSet(value)
-              && !Spelling.isOfKubernetes(variable, value)) {
-            String name =
-                variable.substring(OURS.length()).toLowerCase(Locale.ROOT).replace('_', '-');
-            source.put(name, ConfigFile.clean(name, Typed.withoutReturn(value)), variable);
-          }
-        });
+    environment.forEach((variable, value) -> {
+      if (variable.startsWith(OURS)
+          && !variable.equals(FILE)
+          && isSet(value)
+          && !Spelling.isOfKubernetes(variable, value)) {
+        String name = variable.substring(OURS.length()).toLowerCase(Locale.ROOT).replace('_', '-');
+        source.put(name, ConfigFile.clean(name, Typed.withoutReturn(value)), variable);
+      }
+    });
     return source;
   }
 
@@ -197,12 +191,11 @@ record ConfigSource(
     if (!domain.isEmpty()) {
       source.put("endpoints", "srv://" + domain, ETCDCTL_SRV);
     }
-    ETCDCTL.forEach(
-        (variable, name) -> {
-          if (isSet(environment.getOrDefault(variable, ""))) {
-            source.put(name, variable(environment, variable), variable);
-          }
-        });
+    ETCDCTL.forEach((variable, name) -> {
+      if (isSet(environment.getOrDefault(variable, ""))) {
+        source.put(name, variable(environment, variable), variable);
+      }
+    });
     String user = Typed.login(environment.getOrDefault(ETCDCTL_USER, ""));
     String password = Typed.withoutReturn(environment.getOrDefault(ETCDCTL_PASSWORD, ""));
     int colon = user.indexOf(':');

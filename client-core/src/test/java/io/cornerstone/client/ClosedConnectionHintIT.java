@@ -84,12 +84,11 @@ class ClosedConnectionHintIT {
 
   private String awaitFailure(String cause) {
     StringBuilder failures = new StringBuilder();
-    Eventually.holds(
-        () -> {
-          client.kv().withTimeout(Duration.ofMillis(200)).get("k").handle((r, e) -> r).join();
-          client.diagnose().join().endpoints().get(0).lastFailure().ifPresent(failures::append);
-          return failures.indexOf(cause) >= 0;
-        });
+    Eventually.holds(() -> {
+      client.kv().withTimeout(Duration.ofMillis(200)).get("k").handle((r, e) -> r).join();
+      client.diagnose().join().endpoints().get(0).lastFailure().ifPresent(failures::append);
+      return failures.indexOf(cause) >= 0;
+    });
     return failures.toString();
   }
 }

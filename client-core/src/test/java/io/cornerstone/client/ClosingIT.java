@@ -91,12 +91,11 @@ class ClosingIT {
   }
 
   private void allEnd(Map<String, CompletableFuture<?>> calls) {
-    Eventually.nothingIsLeft(
-        () -> {
-          callbacks.run();
-          calls.values().removeIf(CompletableFuture::isDone);
-          return calls.keySet();
-        });
+    Eventually.nothingIsLeft(() -> {
+      callbacks.run();
+      calls.values().removeIf(CompletableFuture::isDone);
+      return calls.keySet();
+    });
   }
 
   private Map<String, CompletableFuture<?>> calls(Client client) {

@@ -137,34 +137,30 @@ class EndpointsIT {
     try (FakeEtcd good = new FakeEtcd();
         FakeEtcd slow = new FakeEtcd();
         Client client = Client.connect(brief(good.endpoint(), slow.endpoint()))) {
-      Eventually.holds(
-          () -> {
-            await(client.kv().get(KEY));
-            return await(client.diagnose()).endpoints().stream()
-                .allMatch(endpoint -> endpoint.isConnected() && !endpoint.isAvoided());
-          });
+      Eventually.holds(() -> {
+        await(client.kv().get(KEY));
+        return await(client.diagnose()).endpoints().stream()
+            .allMatch(endpoint -> endpoint.isConnected() && !endpoint.isAvoided());
+      });
       slow.onPut = (request, answer) -> {};
       slow.onGet = (request, answer) -> {};
-      Eventually.holds(
-          () -> {
-            put(client);
-            return slow.puts.get() > 0;
-          });
+      Eventually.holds(() -> {
+        put(client);
+        return slow.puts.get() > 0;
+      });
       int missed = slow.puts.get();
       int asked = slow.gets.get();
-      Eventually.holds(
-          () -> {
-            await(client.kv().put(KEY, Bytes.EMPTY));
-            return slow.gets.get() > asked; // The client has sent a probe, which was not answered.
-          });
+      Eventually.holds(() -> {
+        await(client.kv().put(KEY, Bytes.EMPTY));
+        return slow.gets.get() > asked; // The client has sent a probe, which was not answered.
+      });
       assertThat(slow.puts).hasValue(missed);
       slow.onPut = FakeEtcd::answer;
       slow.onGet = FakeEtcd::answer;
-      Eventually.holds(
-          () -> {
-            await(client.kv().put(KEY, Bytes.EMPTY));
-            return slow.puts.get() > missed;
-          });
+      Eventually.holds(() -> {
+        await(client.kv().put(KEY, Bytes.EMPTY));
+        return slow.puts.get() > missed;
+      });
     }
   }
 

@@ -112,10 +112,9 @@ class EtcdctlVariablesTest {
         "INSECURE_SKIP_TLS_VERIFY=true INSECURE_DISCOVERY=false INSECURE_TRANSPORT=no"
             + " DISCOVERY_SRV=a.test DISCOVERY_SRV_NAME=blue USER=a:b PASSWORD=c AUTH_JWT_TOKEN=d";
     Map.of("CORNERSTONE_CLIENT_ENDPOINTS", "b:2", "CORNERSTONE_CLIENT_CONFIG", file.toString())
-        .forEach(
-            (variable, value) -> {
-              assertThat(warnings(all, variable, value)).isEmpty();
-              assertThat(endpoint(read(all, variable, value))).hasToString("http://b:2");
-            });
+        .forEach((variable, value) -> {
+          assertThat(warnings(all, variable, value)).isEmpty();
+          assertThat(endpoint(read(all, variable, value))).hasToString("http://b:2");
+        });
   }
 }

@@ -81,12 +81,11 @@ class InsecureTransportTest {
   void ourOwnEndpointsStayAsTheyAre(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("a.yml"), "endpoints: b:2");
     Map.of("CORNERSTONE_CLIENT_ENDPOINTS", "b:2", "CORNERSTONE_CLIENT_CONFIG", file.toString())
-        .forEach(
-            (variable, value) -> {
-              Map<String, String> variables = new HashMap<>(DOMAIN);
-              variables.put(variable, value);
-              assertThat(firstEndpoint(read("false", variables))).hasToString("http://b:2");
-            });
+        .forEach((variable, value) -> {
+          Map<String, String> variables = new HashMap<>(DOMAIN);
+          variables.put(variable, value);
+          assertThat(firstEndpoint(read("false", variables))).hasToString("http://b:2");
+        });
   }
 
   @Test

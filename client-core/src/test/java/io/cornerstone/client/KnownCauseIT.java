@@ -43,11 +43,10 @@ class KnownCauseIT {
   @Test
   void callsNameTheCauseDuringARedialAndAfterIt() {
     List<String> errors = new ArrayList<>();
-    Eventually.holds(
-        () -> {
-          errors.add(errorOfACall());
-          return (errors + lastFailure()).contains("neither this connection nor a new one serves");
-        });
+    Eventually.holds(() -> {
+      errors.add(errorOfACall());
+      return (errors + lastFailure()).contains("neither this connection nor a new one serves");
+    });
     assertThat(lastFailure()).contains(CAUSE);
     assertThat(errors)
         .anyMatch(error -> error.contains("the deadline passed before the request was sent"))

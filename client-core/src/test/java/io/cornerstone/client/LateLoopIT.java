@@ -62,14 +62,13 @@ class LateLoopIT {
     public void execute(Runnable task) {
       system
           .loop()
-          .execute(
-              () -> {
-                try {
-                  task.run();
-                } catch (RuntimeException e) {
-                  failures.add(e);
-                }
-              });
+          .execute(() -> {
+            try {
+              task.run();
+            } catch (RuntimeException e) {
+              failures.add(e);
+            }
+          });
     }
 
     @Override

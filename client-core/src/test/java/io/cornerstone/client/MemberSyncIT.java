@@ -32,11 +32,10 @@ class MemberSyncIT {
     try (Client client = client()) {
       Eventually.holds(() -> endpoints(client).size() == 2);
       assertThat(endpoints(client)).containsExactly(one.endpoint(), two.endpoint());
-      Eventually.holds(
-          () -> {
-            await(client.kv().put(KEY, Bytes.EMPTY));
-            return one.puts.get() > 0 && two.puts.get() > 0;
-          });
+      Eventually.holds(() -> {
+        await(client.kv().put(KEY, Bytes.EMPTY));
+        return one.puts.get() > 0 && two.puts.get() > 0;
+      });
     }
   }
 

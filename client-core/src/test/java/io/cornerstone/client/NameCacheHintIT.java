@@ -46,10 +46,9 @@ class NameCacheHintIT {
             "row flag: 0",
             "row security property: 0");
     assertThat(text.lines().filter(line -> line.contains("DNS cache")))
-        .allSatisfy(
-            hint ->
-                assertThat(hint)
-                    .contains(
-                        "WARN", "member.test", "networkaddress.cache.ttl", "member-sync-interval"));
+        .allSatisfy(hint ->
+            assertThat(hint)
+                .contains(
+                    "WARN", "member.test", "networkaddress.cache.ttl", "member-sync-interval"));
   }
 }

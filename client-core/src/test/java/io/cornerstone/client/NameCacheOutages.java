@@ -111,11 +111,10 @@ final class NameCacheOutages {
   }
 
   private static void repeat(Runnable call, BooleanSupplier isDone) {
-    Eventually.holds(
-        () -> {
-          call.run();
-          return isDone.getAsBoolean();
-        });
+    Eventually.holds(() -> {
+      call.run();
+      return isDone.getAsBoolean();
+    });
   }
 
   private static boolean isRefusedRepeatedly(Client client) {

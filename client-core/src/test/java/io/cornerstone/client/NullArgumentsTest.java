@@ -97,11 +97,10 @@ class NullArgumentsTest {
 
   private static Stream<Executable> executables() {
     return Stream.concat(PublicApi.types().stream(), Stream.of(EtcdError.class))
-        .flatMap(
-            type ->
-                Stream.concat(
-                    Stream.of(type.getConstructors()),
-                    Stream.of(type.getDeclaredMethods()).filter(m -> isChecked(type, m))));
+        .flatMap(type ->
+            Stream.concat(
+                Stream.of(type.getConstructors()),
+                Stream.of(type.getDeclaredMethods()).filter(m -> isChecked(type, m))));
   }
 
   private static boolean isChecked(Class<?> type, Method method) {
@@ -192,11 +191,10 @@ class NullArgumentsTest {
     CompletableFuture<Transaction> started = new CompletableFuture<>();
     CompletableFuture<StmResult<Object>> unused =
         Stm.of(client)
-            .run(
-                transaction -> {
-                  started.complete(transaction);
-                  return new CompletableFuture<>();
-                });
+            .run(transaction -> {
+              started.complete(transaction);
+              return new CompletableFuture<>();
+            });
     return started.orTimeout(10, TimeUnit.SECONDS).join();
   }
 

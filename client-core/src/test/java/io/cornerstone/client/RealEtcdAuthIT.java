@@ -110,11 +110,10 @@ class RealEtcdAuthIT {
       long before = logins();
       List<? extends CompletableFuture<?>> calls =
           IntStream.range(0, 200)
-              .<CompletableFuture<?>>mapToObj(
-                  i ->
-                      i % 2 == 0
-                          ? anna.kv().get(Bytes.of("app/a"))
-                          : anna.kv().put(Bytes.of("app/b"), Bytes.of("1")))
+              .<CompletableFuture<?>>mapToObj(i ->
+                  i % 2 == 0
+                      ? anna.kv().get(Bytes.of("app/a"))
+                      : anna.kv().put(Bytes.of("app/b"), Bytes.of("1")))
               .toList();
       calls.forEach(LiveAdminContract::answer);
       assertThat(logins() - before).isEqualTo(1);

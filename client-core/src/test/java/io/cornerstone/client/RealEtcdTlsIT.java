@@ -161,9 +161,8 @@ class RealEtcdTlsIT {
   }
 
   private static void assertFails(Client client) {
-    assertThatThrownBy(
-            () ->
-                client.kv().withTimeout(Duration.ofMillis(700)).get(KEY).get(20, TimeUnit.SECONDS))
+    assertThatThrownBy(() ->
+            client.kv().withTimeout(Duration.ofMillis(700)).get(KEY).get(20, TimeUnit.SECONDS))
         .hasCauseInstanceOf(EtcdException.class);
   }
 

@@ -192,11 +192,10 @@ class StreamFaultIT {
       Eventually.holds(() -> await(client.diagnose()).watchers().paused() == 1);
       store.setSilent(true);
       client.watch().listen(event -> {});
-      Eventually.holds(
-          () ->
-              await(client.diagnose())
-                  .watchers()
-                  .equals(new Diagnosis.Watchers(2, 1, 1, 0, Optional.empty())));
+      Eventually.holds(() ->
+          await(client.diagnose())
+              .watchers()
+              .equals(new Diagnosis.Watchers(2, 1, 1, 0, Optional.empty())));
       release.complete(null);
     }
   }

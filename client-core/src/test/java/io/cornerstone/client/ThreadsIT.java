@@ -48,11 +48,10 @@ class ThreadsIT {
           .filteredOn(thread -> !before.contains(thread))
           .allMatch(Thread::isDaemon);
     }
-    Eventually.holds(
-        () ->
-            threads().stream()
-                .filter(thread -> !before.contains(thread))
-                .noneMatch(thread -> thread.getName().startsWith("cornerstone-")));
+    Eventually.holds(() ->
+        threads().stream()
+            .filter(thread -> !before.contains(thread))
+            .noneMatch(thread -> thread.getName().startsWith("cornerstone-")));
     assertThat(threads()).filteredOn(thread -> !thread.isDaemon()).isSubsetOf(before);
   }
 

@@ -91,11 +91,10 @@ class TokenRenewalIT {
       await(client.kv().get(KEY));
       assertThat(tokens()).first().isEqualTo("token.1");
       Eventually.holds(() -> etcd.logins.get() >= 2);
-      Eventually.holds(
-          () -> {
-            await(client.kv().get(KEY));
-            return !Objects.equals(lastToken(), "token.1");
-          });
+      Eventually.holds(() -> {
+        await(client.kv().get(KEY));
+        return !Objects.equals(lastToken(), "token.1");
+      });
     }
   }
 
@@ -123,18 +122,16 @@ class TokenRenewalIT {
       etcd.onGet = (request, responses) -> {};
       Duration brief = Duration.ofMillis(100);
 
-      Eventually.holds(
-          () -> {
-            CompletableFuture<?> unanswered =
-                switch (call) {
-                  case "late" -> client.kv().withTimeout(brief).get(KEY);
-                  case "cancelled" -> client.kv().get(KEY).orTimeout(100, MILLISECONDS);
-                  default ->
-                      client.maintenance().withTimeout(brief).snapshot(directory.resolve("s"));
-                };
-            await(unanswered.handle((result, failure) -> true));
-            return tokens().contains("token.2");
-          });
+      Eventually.holds(() -> {
+        CompletableFuture<?> unanswered =
+            switch (call) {
+              case "late" -> client.kv().withTimeout(brief).get(KEY);
+              case "cancelled" -> client.kv().get(KEY).orTimeout(100, MILLISECONDS);
+              default -> client.maintenance().withTimeout(brief).snapshot(directory.resolve("s"));
+            };
+        await(unanswered.handle((result, failure) -> true));
+        return tokens().contains("token.2");
+      });
     }
   }
 
@@ -158,10 +155,9 @@ class TokenRenewalIT {
   @Test
   void aClientWithACertificateNoticesThatAccessControlIsOn() {
     TlsFiles tls =
-        TlsFiles.DEFAULT.withKeyManager(
-            () -> {
-              throw new AssertionError("the fake server has no TLS");
-            });
+        TlsFiles.DEFAULT.withKeyManager(() -> {
+          throw new AssertionError("the fake server has no TLS");
+        });
     try (Client client = Client.connect(config().withTls(tls))) {
       await(client.watch().listen(new Events()).created());
       etcd.tokens = number -> "token." + number;
@@ -223,9 +219,8 @@ class TokenRenewalIT {
     try (Client client = Client.connect(config().withTokenSupplier(hanging))) {
       Kv hasty = client.kv().withTimeout(Duration.ofMillis(50));
       for (int i = 0; i < 3; i++) {
-        Eventually.holds(
-            () ->
-                failureOf(hasty.get(KEY)).contains("supplier has not returned") && asked.get() > 0);
+        Eventually.holds(() ->
+            failureOf(hasty.get(KEY)).contains("supplier has not returned") && asked.get() > 0);
       }
       assertThat(asked).hasValue(1);
     }

@@ -141,10 +141,8 @@ class ArchitectureTest {
     String name = type.getBaseComponentType().getName();
     int end = name.lastIndexOf('.');
     return HOMES.entrySet().stream()
-        .filter(
-            home ->
-                home.getValue().stream()
-                    .anyMatch(own -> (name + "$").startsWith(own.getName() + "$")))
+        .filter(home ->
+            home.getValue().stream().anyMatch(own -> (name + "$").startsWith(own.getName() + "$")))
         .map(Map.Entry::getKey)
         .findAny()
         .orElse(end < ROOT.length() ? FACADE : name.substring(ROOT.length(), end));

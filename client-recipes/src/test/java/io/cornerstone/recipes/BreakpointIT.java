@@ -106,14 +106,13 @@ class BreakpointIT {
         AtomicBoolean seemsHeld = new AtomicBoolean();
         CoordinatedLock lock = coordinator.lock("account");
 
-        assertThatThrownBy(
-                () ->
-                    lock.run(
-                        WAIT,
-                        hold -> {
-                          Debugged.breakpoint();
-                          seemsHeld.set(hold.isHeld());
-                        }))
+        assertThatThrownBy(() ->
+                lock.run(
+                    WAIT,
+                    hold -> {
+                      Debugged.breakpoint();
+                      seemsHeld.set(hold.isHeld());
+                    }))
             .isInstanceOf(HoldLostException.class);
 
         assertThat(seemsHeld).isFalse();

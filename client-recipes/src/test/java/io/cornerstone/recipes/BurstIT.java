@@ -77,14 +77,13 @@ class BurstIT {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < THREADS; i++) {
         int number = i;
-        threads.execute(
-            () -> {
-              try {
-                step.run(number);
-              } catch (Exception e) {
-                failures.add(e);
-              }
-            });
+        threads.execute(() -> {
+          try {
+            step.run(number);
+          } catch (Exception e) {
+            failures.add(e);
+          }
+        });
       }
     }
   }
@@ -96,13 +95,12 @@ class BurstIT {
           client
               .kv()
               .put("users/" + i, "active")
-              .whenComplete(
-                  (_, failure) -> {
-                    if (failure != null) {
-                      failures.add(failure);
-                    }
-                    ended.countDown();
-                  });
+              .whenComplete((_, failure) -> {
+                if (failure != null) {
+                  failures.add(failure);
+                }
+                ended.countDown();
+              });
     }
     return ended;
   }
@@ -122,27 +120,24 @@ class BurstIT {
   @Test
   void puts() throws Exception {
     Client client = start(1).client();
-    onVirtualThreads(
-        i -> {
-          for (int round = 0; round < 3; round++) {
-            client.kv().put("users/" + i, "active").join();
-          }
-        });
+    onVirtualThreads(i -> {
+      for (int round = 0; round < 3; round++) {
+        client.kv().put("users/" + i, "active").join();
+      }
+    });
     assertAllIsWell();
   }
 
   @Test
   void transactionsInMemory() throws Exception {
     Stm stm = Stm.of(start(1).client());
-    onVirtualThreads(
-        i -> {
-          StmKey<Long> key = StmKey.of("visits/" + i, Codec.DECIMAL);
-          stm.call(
-              tx -> {
-                tx.put(key, tx.get(key).orElse(0L) + 1);
-                return i;
-              });
-        });
+    onVirtualThreads(i -> {
+      StmKey<Long> key = StmKey.of("visits/" + i, Codec.DECIMAL);
+      stm.call(tx -> {
+        tx.put(key, tx.get(key).orElse(0L) + 1);
+        return i;
+      });
+    });
     assertAllIsWell();
   }
 
@@ -150,11 +145,10 @@ class BurstIT {
   void grants() throws Exception {
     Client client = start(1).client();
     AtomicInteger lost = new AtomicInteger();
-    onVirtualThreads(
-        _ -> {
-          var lease = client.leases().grantAndKeepAlive(Duration.ofSeconds(10), _ -> {}).join();
-          var unused = lease.ended().thenRun(lost::incrementAndGet);
-        });
+    onVirtualThreads(_ -> {
+      var lease = client.leases().grantAndKeepAlive(Duration.ofSeconds(10), _ -> {}).join();
+      var unused = lease.ended().thenRun(lost::incrementAndGet);
+    });
     assertThat(lost).hasValue(0);
     assertAllIsWell();
   }

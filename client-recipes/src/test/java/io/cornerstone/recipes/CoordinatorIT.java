@@ -54,17 +54,13 @@ class CoordinatorIT {
   @Tag("smoke")
   void aLostSessionInterruptsWorkAndTheSameLockWorksAgain() throws Exception {
     CoordinatedLock lock = anna.lock("report");
-    assertThatThrownBy(
-            () ->
-                lock.run(
-                    WAIT,
-                    hold -> {
-                      client
-                          .leases()
-                          .revoke(anna.sessions().current().orElseThrow().leaseId())
-                          .join();
-                      new CountDownLatch(1).await();
-                    }))
+    assertThatThrownBy(() ->
+            lock.run(
+                WAIT,
+                hold -> {
+                  client.leases().revoke(anna.sessions().current().orElseThrow().leaseId()).join();
+                  new CountDownLatch(1).await();
+                }))
         .isInstanceOf(HoldLostException.class);
 
     lock.run(WAIT, hold -> hold.write(Op.put("last", "done")));
@@ -76,13 +72,11 @@ class CoordinatorIT {
     Hold lost = anna.lock("lost").async().acquire().join();
     CoordinatedHold.Work<Exception> nested = outer -> lost.call(() -> 1);
 
-    assertThatThrownBy(
-            () ->
-                lost.call(
-                    () -> {
-                      client.kv().delete(lost.key()).join();
-                      return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
-                    }))
+    assertThatThrownBy(() ->
+            lost.call(() -> {
+              client.kv().delete(lost.key()).join();
+              return new CountDownLatch(1).await(1, TimeUnit.MINUTES);
+            }))
         .isInstanceOfSatisfying(
             HoldLostException.class, e -> assertThat(e.hasWorkBegun()).isTrue());
     assertThatThrownBy(() -> lost.call(() -> 1))
@@ -124,15 +118,14 @@ class CoordinatorIT {
 
   @Test
   void aGuardedWriteThrowsAfterTheLoss() {
-    assertThatThrownBy(
-            () ->
-                anna.lock("report")
-                    .run(
-                        WAIT,
-                        hold -> {
-                          client.kv().delete(hold.key()).join();
-                          hold.write(Op.put("last", "late"));
-                        }))
+    assertThatThrownBy(() ->
+            anna.lock("report")
+                .run(
+                    WAIT,
+                    hold -> {
+                      client.kv().delete(hold.key()).join();
+                      hold.write(Op.put("last", "late"));
+                    }))
         .isInstanceOf(HoldLostException.class);
     assertThat(client.kv().get("last").join().kvs()).isEmpty();
   }
@@ -160,14 +153,13 @@ class CoordinatorIT {
     Lock view = anna.lock("report").asLock();
     assertThat(anna.lock("report").asLock()).isSameAs(view);
     assertThat(view.tryLock(0, TimeUnit.SECONDS)).isTrue();
-    assertThatThrownBy(
-            () ->
-                anna.lock("report")
-                    .run(
-                        WAIT,
-                        hold -> {
-                          throw new IOException("disk");
-                        }))
+    assertThatThrownBy(() ->
+            anna.lock("report")
+                .run(
+                    WAIT,
+                    hold -> {
+                      throw new IOException("disk");
+                    }))
         .isInstanceOf(IOException.class);
     assertThat(bert.lock("report").asLock().tryLock()).isFalse();
     view.unlock();

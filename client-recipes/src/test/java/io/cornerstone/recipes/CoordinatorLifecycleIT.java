@@ -177,14 +177,13 @@ class CoordinatorLifecycleIT {
               () -> lock.run(LONG, hold -> hold.write(Op.put("a", "1"), Op.put("a", "2"))))
           .isInstanceOf(EtcdException.class)
           .isInstanceOf(CornerstoneException.class);
-      assertThatThrownBy(
-              () ->
-                  lock.run(
-                      LONG,
-                      hold -> {
-                        client.kv().delete(hold.key()).join();
-                        hold.write(Op.put("a", "1"));
-                      }))
+      assertThatThrownBy(() ->
+              lock.run(
+                  LONG,
+                  hold -> {
+                    client.kv().delete(hold.key()).join();
+                    hold.write(Op.put("a", "1"));
+                  }))
           .isInstanceOf(HoldLostException.class)
           .isInstanceOf(CornerstoneException.class);
     }

@@ -127,12 +127,11 @@ final class CoordinatorLoad {
       for (int i = 0; i < THREADS; i++) {
         int index = i;
         results.add(
-            threads.submit(
-                () -> {
-                  started.countDown();
-                  started.await();
-                  return !taken.tryLock(1, TimeUnit.MILLISECONDS) && useCluster(index);
-                }));
+            threads.submit(() -> {
+              started.countDown();
+              started.await();
+              return !taken.tryLock(1, TimeUnit.MILLISECONDS) && useCluster(index);
+            }));
       }
       int finished = 0;
       for (Future<Boolean> result : results) {

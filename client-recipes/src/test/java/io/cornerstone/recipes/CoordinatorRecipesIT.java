@@ -64,15 +64,14 @@ class CoordinatorRecipesIT {
     CoordinatedService<String> shop = anna.service("shop", Codec.UTF8);
     // The view gets nothing from its watch while this runs in its listener.
     FutureTask<List<Set<String>>> seen =
-        new FutureTask<>(
-            () -> {
-              CoordinatedEntry<String> own = shop.register("a:1");
-              Set<String> registered = Set.copyOf(shop.instances());
-              own.update("a:2");
-              Set<String> updated = Set.copyOf(shop.instances());
-              own.close();
-              return List.of(registered, updated, Set.copyOf(shop.instances()));
-            });
+        new FutureTask<>(() -> {
+          CoordinatedEntry<String> own = shop.register("a:1");
+          Set<String> registered = Set.copyOf(shop.instances());
+          own.update("a:2");
+          Set<String> updated = Set.copyOf(shop.instances());
+          own.close();
+          return List.of(registered, updated, Set.copyOf(shop.instances()));
+        });
     shop.onChange(instances -> seen.run());
 
     bert.service("shop", Codec.UTF8).register("b:1");
@@ -252,12 +251,11 @@ class CoordinatorRecipesIT {
         .hasMessage("double barrier alone was not entered by all 2 members within 50 ms");
     for (int round = 0; round < 2; round++) {
       Future<Boolean> partner =
-          inThread(
-              () -> {
-                other.enter(WAIT);
-                other.leave(WAIT);
-                return true;
-              });
+          inThread(() -> {
+            other.enter(WAIT);
+            other.leave(WAIT);
+            return true;
+          });
       own.enter(WAIT);
       assertThatThrownBy(() -> own.enter(WAIT)).isInstanceOf(IllegalStateException.class);
       assertThat(partner).isNotDone();

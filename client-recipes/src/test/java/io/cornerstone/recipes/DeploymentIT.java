@@ -77,15 +77,14 @@ class DeploymentIT {
       CountDownLatch locked = new CountDownLatch(1);
       // This work keeps the grace open until the worker has dealt with the failure.
       new Thread(
-              new FutureTask<>(
-                  () ->
-                      old.lock("slow")
-                          .call(
-                              LONG,
-                              hold -> {
-                                locked.countDown();
-                                return handled.get();
-                              })))
+              new FutureTask<>(() ->
+                  old.lock("slow")
+                      .call(
+                          LONG,
+                          hold -> {
+                            locked.countDown();
+                            return handled.get();
+                          })))
           .start();
       locked.await();
       CountDownLatch busy = new CountDownLatch(1);

@@ -60,11 +60,10 @@ abstract class HoldContract {
     second.close();
     await(() -> client.kv().get(KeyRange.prefix("name/")).join().count() == 0);
     await(() -> client.leases().list().join().leases().isEmpty());
-    await(
-        () -> {
-          var diagnosis = client.diagnose().join();
-          return diagnosis.watchers().running() == 0 && diagnosis.leases().kept() == 0;
-        });
+    await(() -> {
+      var diagnosis = client.diagnose().join();
+      return diagnosis.watchers().running() == 0 && diagnosis.leases().kept() == 0;
+    });
     client.close();
   }
 
@@ -227,11 +226,10 @@ abstract class HoldContract {
         Client away = connect(List.of(proxy.endpoint()));
         Session session = get(Session.open(away, LONG))) {
       CompletableFuture<? extends Hold> next = Recipe.MUTEX.acquire(session, "name");
-      await(
-          () -> {
-            var watchers = away.diagnose().join().watchers();
-            return watchers.running() == 1 && watchers.waiting() == 0;
-          });
+      await(() -> {
+        var watchers = away.diagnose().join().watchers();
+        return watchers.running() == 1 && watchers.waiting() == 0;
+      });
       proxy.refuse();
       proxy.cut();
       get(holder.release());
@@ -299,13 +297,11 @@ abstract class HoldContract {
     Hold holder = get(recipe.acquire(first, "name"));
     assertThat(holder.call(() -> "done")).isEqualTo("done");
 
-    assertThatThrownBy(
-            () ->
-                holder.call(
-                    () -> {
-                      get(client.leases().revoke(first.leaseId()));
-                      return new CompletableFuture<String>().get(); // Never, but for the interrupt.
-                    }))
+    assertThatThrownBy(() ->
+            holder.call(() -> {
+              get(client.leases().revoke(first.leaseId()));
+              return new CompletableFuture<String>().get(); // Never, but for the interrupt.
+            }))
         .isInstanceOf(HoldLostException.class)
         .hasCauseInstanceOf(InterruptedException.class);
     assertThat(Thread.interrupted()).isFalse();

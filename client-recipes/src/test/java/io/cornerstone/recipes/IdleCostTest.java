@@ -87,44 +87,40 @@ class IdleCostTest {
 
   @Test
   void aClientWithAWatcherOnlyPingsAndProbes() {
-    run(
-        bench -> {
-          bench.world.await(bench.client.kv().put("key", "value"));
-          bench.world.await(bench.client.watch().listen(event -> {}).created());
-          bench.checkIdleMinute(TIMERS_OF_PROBES);
-        });
+    run(bench -> {
+      bench.world.await(bench.client.kv().put("key", "value"));
+      bench.world.await(bench.client.watch().listen(event -> {}).created());
+      bench.checkIdleMinute(TIMERS_OF_PROBES);
+    });
   }
 
   @Test
   void aHeldLockCostsOnlyItsSessionAndTheWatchOfItsKey() {
-    run(
-        bench -> {
-          bench.world.await(Coordinator.of(bench.client, OPTIONS).lock("held").async().acquire());
-          bench.checkIdleMinute(TIMERS_OF_A_SESSION + TIMERS_OF_PROBES);
-        });
+    run(bench -> {
+      bench.world.await(Coordinator.of(bench.client, OPTIONS).lock("held").async().acquire());
+      bench.checkIdleMinute(TIMERS_OF_A_SESSION + TIMERS_OF_PROBES);
+    });
   }
 
   @Test
   void aJavaLockAlsoChecksOnceASecondThatItsThreadLives() {
-    run(
-        bench -> {
-          Coordinator.of(bench.client, OPTIONS).lock("held").asLock().lock();
-          bench.checkIdleMinute(TIMERS_OF_A_SESSION + TIMERS_OF_PROBES + 61);
-        });
+    run(bench -> {
+      Coordinator.of(bench.client, OPTIONS).lock("held").asLock().lock();
+      bench.checkIdleMinute(TIMERS_OF_A_SESSION + TIMERS_OF_PROBES + 61);
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 10})
   void locksJobsAndListenersShareTheirTimers(int count) {
-    run(
-        bench -> {
-          Coordinator coordinator = Coordinator.of(bench.client, OPTIONS);
-          for (int i = 0; i < count; i++) {
-            bench.world.await(coordinator.lock("lock" + i).async().acquire());
-            coordinator.schedule("job" + i, Schedule.cron("0 3 * * *", ZoneOffset.UTC), run -> {});
-            var unused = coordinator.queue("queue" + i, Codec.UTF8).onItem(2, item -> {});
-          }
-          bench.checkIdleMinute(TIMERS_OF_A_SESSION + TIMERS_OF_JOBS + TIMERS_OF_PROBES);
-        });
+    run(bench -> {
+      Coordinator coordinator = Coordinator.of(bench.client, OPTIONS);
+      for (int i = 0; i < count; i++) {
+        bench.world.await(coordinator.lock("lock" + i).async().acquire());
+        coordinator.schedule("job" + i, Schedule.cron("0 3 * * *", ZoneOffset.UTC), run -> {});
+        var unused = coordinator.queue("queue" + i, Codec.UTF8).onItem(2, item -> {});
+      }
+      bench.checkIdleMinute(TIMERS_OF_A_SESSION + TIMERS_OF_JOBS + TIMERS_OF_PROBES);
+    });
   }
 }

@@ -83,45 +83,44 @@ class RecipeObserverSimulationTest {
 
   @Test
   void reportsWaitsHoldsLossesAndLeadersBesideAnObserverThatThrows() {
-    Simulation.run(
-        world -> {
-          Client client = connect(world);
-          Log log = new Log();
-          client.observe(
-              new RecipeObserver() {
-                @Override
-                public void leaderChanged(String election) {
-                  throw new AssertionError("thrown by the test");
-                }
-              });
-          client.observe(log);
-          Session session = done(world, Session.open(client));
-          Mutex mutex = new Mutex(session, "a");
+    Simulation.run(world -> {
+      Client client = connect(world);
+      Log log = new Log();
+      client.observe(
+          new RecipeObserver() {
+            @Override
+            public void leaderChanged(String election) {
+              throw new AssertionError("thrown by the test");
+            }
+          });
+      client.observe(log);
+      Session session = done(world, Session.open(client));
+      Mutex mutex = new Mutex(session, "a");
 
-          Hold first = done(world, mutex.acquire());
-          assertThat(done(world, mutex.tryAcquire())).isEmpty();
-          var unusedLate = mutex.acquire(MINUTE.plusSeconds(20));
-          CompletableFuture<Hold> second = mutex.acquire();
-          world.advance(MINUTE.multipliedBy(2).plusSeconds(20));
-          done(world, first.release());
-          done(world, client.kv().delete(done(world, second).key()));
-          done(world, done(world, new Semaphore(session, "s", 3).acquire(2)).release());
-          done(world, new Election(client, "e").campaign(session, "me"));
-          world.advance(Duration.ofSeconds(1));
+      Hold first = done(world, mutex.acquire());
+      assertThat(done(world, mutex.tryAcquire())).isEmpty();
+      var unusedLate = mutex.acquire(MINUTE.plusSeconds(20));
+      CompletableFuture<Hold> second = mutex.acquire();
+      world.advance(MINUTE.multipliedBy(2).plusSeconds(20));
+      done(world, first.release());
+      done(world, client.kv().delete(done(world, second).key()));
+      done(world, done(world, new Semaphore(session, "s", 3).acquire(2)).release());
+      done(world, new Election(client, "e").campaign(session, "me"));
+      world.advance(Duration.ofSeconds(1));
 
-          assertThat(log.lines)
-              .containsExactlyInAnyOrder(
-                  "lock a acquired after 0 min",
-                  "lock a busy after 0 min",
-                  "lock a abandoned after 1 min",
-                  "lock a released after 2 min",
-                  "lock a acquired after 2 min",
-                  "lock a KEY_DELETED after 0 min",
-                  "semaphore s acquired after 0 min",
-                  "semaphore s released after 0 min",
-                  "election e acquired after 0 min",
-                  "leads e");
-        });
+      assertThat(log.lines)
+          .containsExactlyInAnyOrder(
+              "lock a acquired after 0 min",
+              "lock a busy after 0 min",
+              "lock a abandoned after 1 min",
+              "lock a released after 2 min",
+              "lock a acquired after 2 min",
+              "lock a KEY_DELETED after 0 min",
+              "semaphore s acquired after 0 min",
+              "semaphore s released after 0 min",
+              "election e acquired after 0 min",
+              "leads e");
+    });
   }
 
   @Test
@@ -154,31 +153,30 @@ class RecipeObserverSimulationTest {
 
   @Test
   void measuresAQueueOnlyWhileItIsObserved() {
-    Simulation.run(
-        world -> {
-          Client client = connect(world);
-          Log log = new Log();
-          Registration observing = client.observe(log);
-          WorkQueue<Bytes> queue =
-              new WorkQueue<>(SessionKeeper.start(client, MINUTE), "jobs", Codec.BYTES);
-          done(world, queue.put(Bytes.EMPTY));
-          world.advance(Duration.ofSeconds(45));
-          QueueDepth last = log.depths.get(log.depths.size() - 1);
-          assertThat(last.waiting()).isEqualTo(1);
-          assertThat(last.oldestAge().orElseThrow()).isBetween(Duration.ofSeconds(30), MINUTE);
+    Simulation.run(world -> {
+      Client client = connect(world);
+      Log log = new Log();
+      Registration observing = client.observe(log);
+      WorkQueue<Bytes> queue =
+          new WorkQueue<>(SessionKeeper.start(client, MINUTE), "jobs", Codec.BYTES);
+      done(world, queue.put(Bytes.EMPTY));
+      world.advance(Duration.ofSeconds(45));
+      QueueDepth last = log.depths.get(log.depths.size() - 1);
+      assertThat(last.waiting()).isEqualTo(1);
+      assertThat(last.oldestAge().orElseThrow()).isBetween(Duration.ofSeconds(30), MINUTE);
 
-          Worker.start(queue, 1, item -> item.deliveries() == 1 ? failure() : List.of());
-          world.advance(Duration.ofSeconds(30));
-          assertThat(log.lines).containsExactly("queue jobs failed", "queue jobs ok");
-          assertThat(log.depths).endsWith(new QueueDepth(0, 0, 0, 0, Optional.of(Duration.ZERO)));
+      Worker.start(queue, 1, item -> item.deliveries() == 1 ? failure() : List.of());
+      world.advance(Duration.ofSeconds(30));
+      assertThat(log.lines).containsExactly("queue jobs failed", "queue jobs ok");
+      assertThat(log.depths).endsWith(new QueueDepth(0, 0, 0, 0, Optional.of(Duration.ZERO)));
 
-          observing.close();
-          world.advance(Duration.ofSeconds(15));
-          AtomicInteger reads = countReads(client);
-          world.advance(MINUTE);
-          assertThat(client.recipeObserver()).isEmpty();
-          assertThat(reads).hasValue(0);
-        });
+      observing.close();
+      world.advance(Duration.ofSeconds(15));
+      AtomicInteger reads = countReads(client);
+      world.advance(MINUTE);
+      assertThat(client.recipeObserver()).isEmpty();
+      assertThat(reads).hasValue(0);
+    });
   }
 
   @Test

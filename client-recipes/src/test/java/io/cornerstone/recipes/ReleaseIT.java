@@ -39,17 +39,15 @@ class ReleaseIT {
     try (Session session = get(Session.open(client))) {
       Hold hold = get(recipe.acquire(session, "stopped"));
       AtomicLong keysAfterInterrupt = new AtomicLong();
-      assertThatThrownBy(
-              () ->
-                  hold.call(
-                      () -> {
-                        var unused = CompletableFuture.runAsync(hold::release);
-                        try {
-                          return get(new CompletableFuture<String>());
-                        } finally {
-                          keysAfterInterrupt.set(client.kv().get(hold.key()).join().count());
-                        }
-                      }))
+      assertThatThrownBy(() ->
+              hold.call(() -> {
+                var unused = CompletableFuture.runAsync(hold::release);
+                try {
+                  return get(new CompletableFuture<String>());
+                } finally {
+                  keysAfterInterrupt.set(client.kv().get(hold.key()).join().count());
+                }
+              }))
           .isInstanceOf(HoldLostException.class)
           .hasCauseInstanceOf(InterruptedException.class);
       assertThat(keysAfterInterrupt).hasValue(1);
@@ -86,13 +84,11 @@ class ReleaseIT {
     try (Session session = get(Session.open(client))) {
       Hold hold = get(new Mutex(session, "blocked").acquire());
       var unused = hold.lost().thenRun(gate::join);
-      assertThatThrownBy(
-              () ->
-                  hold.call(
-                      () -> {
-                        var unusedDeletion = client.kv().delete(hold.key());
-                        return get(new CompletableFuture<String>());
-                      }))
+      assertThatThrownBy(() ->
+              hold.call(() -> {
+                var unusedDeletion = client.kv().delete(hold.key());
+                return get(new CompletableFuture<String>());
+              }))
           .hasCauseInstanceOf(InterruptedException.class);
     } finally {
       gate.complete(null);

@@ -79,12 +79,11 @@ class RoundTripsTest {
     StmKey<Long> from = StmKey.of("from", Codec.DECIMAL);
     StmKey<Long> to = StmKey.of("to", Codec.DECIMAL);
     Stm.of(stage.anna.client())
-        .call(
-            tx -> {
-              tx.put(from, tx.get(from).orElse(0L) - 1);
-              tx.put(to, tx.get(to).orElse(0L) + 1);
-              return true;
-            });
+        .call(tx -> {
+          tx.put(from, tx.get(from).orElse(0L) - 1);
+          tx.put(to, tx.get(to).orElse(0L) + 1);
+          return true;
+        });
   }
 
   private static void putAfterAPause(Stage stage, int number) throws Exception {
@@ -149,14 +148,12 @@ class RoundTripsTest {
           Stage stage = new Stage(world);
           for (int i = 0; i < instances; i++) {
             Session session = world.await(Session.open(stage.connect("instance-" + i)));
-            stage.takeTurns(
-                () ->
-                    switch (kind) {
-                      case "lock" -> new Mutex(session, "busy").acquire();
-                      case "election" ->
-                          new Election(session.client(), "busy").campaign(session, "");
-                      default -> new ReadWriteLock(session, "busy").acquireWrite();
-                    });
+            stage.takeTurns(() ->
+                switch (kind) {
+                  case "lock" -> new Mutex(session, "busy").acquire();
+                  case "election" -> new Election(session.client(), "busy").campaign(session, "");
+                  default -> new ReadWriteLock(session, "busy").acquireWrite();
+                });
           }
           stage.awaitTurns(instances);
 
@@ -209,11 +206,10 @@ class RoundTripsTest {
       var unused =
           acquire
               .get()
-              .thenCompose(
-                  hold -> {
-                    turns++;
-                    return hold.release();
-                  })
+              .thenCompose(hold -> {
+                turns++;
+                return hold.release();
+              })
               .thenRun(() -> takeTurns(acquire));
     }
 

@@ -105,13 +105,11 @@ class StandInTest {
     CompletableFuture<String> running = new CompletableFuture<>();
     CompletableFuture<String> result = hold.callAsync(() -> running);
 
-    assertThatThrownBy(
-            () ->
-                hold.call(
-                    () -> {
-                      standIn.lose();
-                      return new CompletableFuture<>().get();
-                    }))
+    assertThatThrownBy(() ->
+            hold.call(() -> {
+              standIn.lose();
+              return new CompletableFuture<>().get();
+            }))
         .isInstanceOf(HoldLostException.class)
         .hasCauseInstanceOf(InterruptedException.class);
 

@@ -74,11 +74,10 @@ public final class TappedClient {
           call ->
               () ->
                   call.get()
-                      .thenCompose(
-                          answer ->
-                              isLost.test(answer)
-                                  ? CompletableFuture.failedFuture(failure)
-                                  : CompletableFuture.completedFuture(answer)));
+                      .thenCompose(answer ->
+                          isLost.test(answer)
+                              ? CompletableFuture.failedFuture(failure)
+                              : CompletableFuture.completedFuture(answer)));
     }
   }
 
@@ -139,11 +138,10 @@ public final class TappedClient {
         call ->
             () ->
                 call.get()
-                    .thenApply(
-                        answer -> {
-                          action.run();
-                          return answer;
-                        }));
+                    .thenApply(answer -> {
+                      action.run();
+                      return answer;
+                    }));
   }
 
   /** Returns the answer to the next call of this name, which also arrives as usual. */

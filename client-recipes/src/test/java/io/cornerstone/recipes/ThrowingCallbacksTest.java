@@ -38,86 +38,81 @@ class ThrowingCallbacksTest {
 
   @Test
   void aTopicDeliversTheNextMessage() {
-    run(
-        (world, client) -> {
-          Topic<String> topic = new Topic<>(client, "t", PICKY);
-          List.of("bad", "a", "b").forEach(message -> world.await(topic.publish(message)));
-          List<String> seen = new ArrayList<>();
-          topic.subscribeFrom(
-              1,
-              (message, revision) -> {
-                seen.add(message);
-                fail();
-              });
-          world.await("both messages", () -> seen.equals(List.of("a", "b")));
-        });
+    run((world, client) -> {
+      Topic<String> topic = new Topic<>(client, "t", PICKY);
+      List.of("bad", "a", "b").forEach(message -> world.await(topic.publish(message)));
+      List<String> seen = new ArrayList<>();
+      topic.subscribeFrom(
+          1,
+          (message, revision) -> {
+            seen.add(message);
+            fail();
+          });
+      world.await("both messages", () -> seen.equals(List.of("a", "b")));
+    });
   }
 
   @Test
   void aViewLeavesAnInstanceOutAndCallsAllListeners() {
-    run(
-        (world, client) -> {
-          world.await(client.kv().put("s/1", "bad"));
-          var view = world.await(new Service<>(client, "s", PICKY).discover().ready());
-          List<String> seen = new ArrayList<>();
-          view.listen(instances -> fail());
-          view.listen(seen::addAll);
-          world.await(client.kv().put("s/2", "good"));
-          world.await("the instance", () -> seen.equals(List.of("good")));
-        });
+    run((world, client) -> {
+      world.await(client.kv().put("s/1", "bad"));
+      var view = world.await(new Service<>(client, "s", PICKY).discover().ready());
+      List<String> seen = new ArrayList<>();
+      view.listen(instances -> fail());
+      view.listen(seen::addAll);
+      world.await(client.kv().put("s/2", "good"));
+      world.await("the instance", () -> seen.equals(List.of("good")));
+    });
   }
 
   @Test
   void aGroupMakesTheRemainingCallsOfAChange() {
-    run(
-        (world, client) -> {
-          SessionKeeper keeper = SessionKeeper.start(client, Duration.ofSeconds(10));
-          keeper.onSession(session -> fail());
-          Group group = new Group(client, "g");
-          world.await(client.kv().put("g/foreign", "x"));
-          world.await(group.join(keeper, Bytes.EMPTY).joined());
-          List<Integer> sizes = new ArrayList<>();
-          group.follow(
-              new GroupListener() {
-                @Override
-                public void onJoined(GroupMember member) {
-                  fail();
-                }
+    run((world, client) -> {
+      SessionKeeper keeper = SessionKeeper.start(client, Duration.ofSeconds(10));
+      keeper.onSession(session -> fail());
+      Group group = new Group(client, "g");
+      world.await(client.kv().put("g/foreign", "x"));
+      world.await(group.join(keeper, Bytes.EMPTY).joined());
+      List<Integer> sizes = new ArrayList<>();
+      group.follow(
+          new GroupListener() {
+            @Override
+            public void onJoined(GroupMember member) {
+              fail();
+            }
 
-                @Override
-                public void onMembers(List<GroupMember> members) {
-                  sizes.add(members.size());
-                  fail();
-                }
-              });
-          world.await("the first member", () -> sizes.contains(1));
-          group.join(keeper, Bytes.EMPTY);
-          world.await("the second member", () -> sizes.contains(2));
-        });
+            @Override
+            public void onMembers(List<GroupMember> members) {
+              sizes.add(members.size());
+              fail();
+            }
+          });
+      world.await("the first member", () -> sizes.contains(1));
+      group.join(keeper, Bytes.EMPTY);
+      world.await("the second member", () -> sizes.contains(2));
+    });
   }
 
   @Test
   void aLatchWaitsOnPastAForeignValue() {
-    run(
-        (world, client) -> {
-          world.await(client.kv().put("l", "no number"));
-          var waiting = new CountDown(client, "l").await();
-          world.advance(Duration.ofSeconds(1));
-          assertThat(waiting).isNotDone();
-          world.await(client.kv().put("l", "0"));
-          world.await(waiting);
-        });
+    run((world, client) -> {
+      world.await(client.kv().put("l", "no number"));
+      var waiting = new CountDown(client, "l").await();
+      world.advance(Duration.ofSeconds(1));
+      assertThat(waiting).isNotDone();
+      world.await(client.kv().put("l", "0"));
+      world.await(waiting);
+    });
   }
 
   @Test
   void aSharedValueReportsTheErrorToItsCaller() {
-    run(
-        (world, client) -> {
-          SharedValue<String> value = new SharedValue<>(client, "v", PICKY);
-          var failed = value.update(present -> fail());
-          world.await("the failure", failed::isDone);
-          assertThatThrownBy(failed::join).hasCauseInstanceOf(LinkageError.class);
-          assertThat(world.await(value.update(present -> "good"))).isEqualTo("good");
-        });
+    run((world, client) -> {
+      SharedValue<String> value = new SharedValue<>(client, "v", PICKY);
+      var failed = value.update(present -> fail());
+      world.await("the failure", failed::isDone);
+      assertThatThrownBy(failed::join).hasCauseInstanceOf(LinkageError.class);
+      assertThat(world.await(value.update(present -> "good"))).isEqualTo("good");
+    });
   }
 }

@@ -29,11 +29,10 @@ public final class ResumingWatch {
           reader
               .watch()
               .prefix("news/")
-              .listen(
-                  event -> {
-                    out.println("seen: " + event.key().utf8());
-                    seen.countDown();
-                  });
+              .listen(event -> {
+                out.println("seen: " + event.key().utf8());
+                seen.countDown();
+              });
       watcher.created().join();
       write(writer, 1);
       network.refuse(); // Cuts the connection and refuses new ones.

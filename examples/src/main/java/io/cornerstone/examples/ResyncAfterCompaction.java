@@ -29,12 +29,11 @@ public final class ResyncAfterCompaction {
           .watch()
           .prefix("stock/")
           .resyncAfterCompaction()
-          .listen(
-              event -> {
-                out.println(describe(event));
-                before.countDown();
-                all.countDown();
-              })
+          .listen(event -> {
+            out.println(describe(event));
+            before.countDown();
+            all.countDown();
+          })
           .created()
           .join();
       put(writer, "stock/nuts", "1");

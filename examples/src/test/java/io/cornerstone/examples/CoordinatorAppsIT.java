@@ -71,14 +71,13 @@ class CoordinatorAppsIT {
       for (App app :
           List.<App>of(
               AllApps::jobAndLeader, ConfigApp::main, DiscoveryApp::main, QueueApp::main)) {
-        threads.execute(
-            () -> {
-              try {
-                app.run(endpoints);
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        threads.execute(() -> {
+          try {
+            app.run(endpoints);
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
       }
     }
   }

@@ -43,14 +43,13 @@ class SafeRetriesIT {
     // After this failed read, the client has no connection on which it could send.
     assertThat(client.kv().withTimeout(SHORT).get("a")).failsWithin(PATIENCE);
 
-    SafeRetries.request(
-        () -> {
-          boolean isFirst = attempts.incrementAndGet() == 1;
-          if (!isFirst) {
-            outage.close();
-          }
-          return client.kv().withTimeout(isFirst ? SHORT : PATIENCE).put("a", "1").join();
-        });
+    SafeRetries.request(() -> {
+      boolean isFirst = attempts.incrementAndGet() == 1;
+      if (!isFirst) {
+        outage.close();
+      }
+      return client.kv().withTimeout(isFirst ? SHORT : PATIENCE).put("a", "1").join();
+    });
 
     assertThat(attempts).hasValue(2);
     assertThat(version(client, "a")).isEqualTo(1);
@@ -62,10 +61,9 @@ class SafeRetriesIT {
     Kv kv = client.kv().withTimeout(Duration.ofSeconds(2));
 
     try (Fault silence = cluster.faults().replies(cluster.member(0)).drop()) {
-      assertThatThrownBy(
-              () ->
-                  SafeRetries.request(
-                      () -> kv.put("b", "attempt " + attempts.incrementAndGet()).join()))
+      assertThatThrownBy(() ->
+              SafeRetries.request(
+                  () -> kv.put("b", "attempt " + attempts.incrementAndGet()).join()))
           .hasCauseInstanceOf(IndeterminateException.class);
     }
 
@@ -77,10 +75,9 @@ class SafeRetriesIT {
     Kv kv = client.kv().withTimeout(PATIENCE);
     PutOptions unknown = PutOptions.DEFAULT.withLease(new LeaseId(17));
 
-    assertThatThrownBy(
-            () ->
-                SafeRetries.request(
-                    () -> kv.put("c", "attempt " + attempts.incrementAndGet(), unknown).join()))
+    assertThatThrownBy(() ->
+            SafeRetries.request(
+                () -> kv.put("c", "attempt " + attempts.incrementAndGet(), unknown).join()))
         .hasMessageContaining("lease not found");
 
     assertThat(attempts).hasValue(1);
@@ -116,16 +113,15 @@ class SafeRetriesIT {
   @Test
   void doesNotRepeatWorkThatHasLostItsLock(TestCluster cluster, Client client) {
     try (Coordinator coordinator = Coordinator.of(client)) {
-      assertThatThrownBy(
-              () ->
-                  SafeRetries.underLock(
-                      coordinator.lock("ledger"),
-                      PATIENCE,
-                      hold -> {
-                        attempts.incrementAndGet();
-                        cluster.faults().expire(hold.fencingToken());
-                        return hold.write(Op.put("d", "1"));
-                      }))
+      assertThatThrownBy(() ->
+              SafeRetries.underLock(
+                  coordinator.lock("ledger"),
+                  PATIENCE,
+                  hold -> {
+                    attempts.incrementAndGet();
+                    cluster.faults().expire(hold.fencingToken());
+                    return hold.write(Op.put("d", "1"));
+                  }))
           .isInstanceOf(HoldLostException.class);
     }
     assertThat(attempts).hasValue(1);
@@ -140,15 +136,14 @@ class SafeRetriesIT {
               new EtcdException(StatusCode.UNAVAILABLE, null, "a later request was not sent"),
               new TimeoutException("an inner lock is busy"))) {
         attempts.set(0);
-        assertThatThrownBy(
-                () ->
-                    SafeRetries.underLock(
-                        lock,
-                        PATIENCE,
-                        hold -> {
-                          attempts.incrementAndGet();
-                          throw failure;
-                        }))
+        assertThatThrownBy(() ->
+                SafeRetries.underLock(
+                    lock,
+                    PATIENCE,
+                    hold -> {
+                      attempts.incrementAndGet();
+                      throw failure;
+                    }))
             .isSameAs(failure);
         assertThat(attempts).hasValue(1);
       }

@@ -34,11 +34,10 @@ class SharedWorkAppsIT {
     public static void main(String[] endpoints) throws InterruptedException {
       ExecutorService threads = Executors.newCachedThreadPool();
       var unused =
-          threads.submit(
-              () -> {
-                PartitionsApp.main(endpoints);
-                return null;
-              });
+          threads.submit(() -> {
+            PartitionsApp.main(endpoints);
+            return null;
+          });
       QuotaApp.main(endpoints);
       OrdersApp.main(endpoints);
     }

@@ -76,12 +76,11 @@ class SimulationInATest {
     void writeNext() {
       var unused =
           Session.open(client, TTL)
-              .thenCompose(
-                  session ->
-                      new Mutex(session, "locks/invoices")
-                          .acquire()
-                          .thenCompose(this::write)
-                          .whenComplete((done, failure) -> session.closeAsync()))
+              .thenCompose(session ->
+                  new Mutex(session, "locks/invoices")
+                      .acquire()
+                      .thenCompose(this::write)
+                      .whenComplete((done, failure) -> session.closeAsync()))
               .whenComplete((done, failure) -> writeNext()); // After a failure, try again.
     }
 
@@ -105,12 +104,11 @@ class SimulationInATest {
       return (isFenced ? client.txn().guardedBy(hold) : client.txn())
           .then(put)
           .commit()
-          .thenAccept(
-              result -> {
-                if (result.succeeded()) {
-                  onWritten.accept(number);
-                }
-              });
+          .thenAccept(result -> {
+            if (result.succeeded()) {
+              onWritten.accept(number);
+            }
+          });
     }
 
     private static long numberOf(GetResult last) {

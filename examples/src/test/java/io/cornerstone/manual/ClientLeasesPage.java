@@ -15,11 +15,8 @@ abstract class ClientLeasesPage extends Surroundings {
         client
             .leases()
             .grant(Duration.ofMinutes(1))
-            .thenCompose(
-                lease ->
-                    client
-                        .kv()
-                        .put("invitations/7", "open", PutOptions.DEFAULT.withLease(lease.id())));
+            .thenCompose(lease ->
+                client.kv().put("invitations/7", "open", PutOptions.DEFAULT.withLease(lease.id())));
   }
 
   void example2() throws Exception {

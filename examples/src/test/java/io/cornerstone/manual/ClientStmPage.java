@@ -13,16 +13,15 @@ abstract class ClientStmPage extends Surroundings {
     StmKey<Long> bert = StmKey.of("accounts/bert", Codec.DECIMAL);
     boolean isPaid =
         Stm.of(client)
-            .call(
-                tx -> {
-                  long balance = tx.get(anna).orElse(0L);
-                  if (balance < 7) {
-                    return false;
-                  }
-                  tx.put(anna, balance - 7);
-                  tx.put(bert, tx.get(bert).orElse(0L) + 7);
-                  return true;
-                });
+            .call(tx -> {
+              long balance = tx.get(anna).orElse(0L);
+              if (balance < 7) {
+                return false;
+              }
+              tx.put(anna, balance - 7);
+              tx.put(bert, tx.get(bert).orElse(0L) + 7);
+              return true;
+            });
   }
 
   void withFutures(StmKey<Long> anna) {

@@ -42,14 +42,13 @@ abstract class ClientWatchPage extends Surroundings {
         .prefix("config/")
         .from(now.revision() + 1)
         .resyncAfterCompaction(ResyncOptions.DEFAULT.withKnownKeys(keys))
-        .listen(
-            event -> {
-              if (event instanceof WatchEvent.Put put) {
-                config.put(put.key(), put.kv().value());
-              } else {
-                config.remove(event.key());
-              }
-            })
+        .listen(event -> {
+          if (event instanceof WatchEvent.Put put) {
+            config.put(put.key(), put.kv().value());
+          } else {
+            config.remove(event.key());
+          }
+        })
         .created()
         .join();
   }

@@ -137,11 +137,10 @@ class ManualTest {
                 .filter(type -> type.startsWith("io.cornerstone."))
                 .distinct())
         .isNotEmpty()
-        .allSatisfy(
-            type ->
-                assertThat(javadocExamples(sourceOf(type)))
-                    .isNotEmpty()
-                    .allMatch(code -> sources.contains(withoutLayout(code))));
+        .allSatisfy(type ->
+            assertThat(javadocExamples(sourceOf(type)))
+                .isNotEmpty()
+                .allMatch(code -> sources.contains(withoutLayout(code))));
   }
 
   private static Path sourceOf(String type) {

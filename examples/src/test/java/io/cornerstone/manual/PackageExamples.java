@@ -31,11 +31,10 @@ abstract class PackageExamples extends Surroundings {
     StmKey<Long> visits = StmKey.of("visits", Codec.DECIMAL);
     long count =
         Stm.of(client)
-            .call(
-                tx -> {
-                  long next = tx.get(visits).orElse(0L) + 1;
-                  tx.put(visits, next);
-                  return next;
-                });
+            .call(tx -> {
+              long next = tx.get(visits).orElse(0L) + 1;
+              tx.put(visits, next);
+              return next;
+            });
   }
 }

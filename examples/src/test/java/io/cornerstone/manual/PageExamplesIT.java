@@ -57,11 +57,10 @@ class PageExamplesIT {
   void aLongHandlerStopsAtTheStepAfterACancellation(Client client) throws Exception {
     CompletableFuture<Void> ended = new CompletableFuture<>();
     CoordinatorOptions options =
-        CoordinatorOptions.DEFAULT.withInterceptor(
-            work -> {
-              work.proceed();
-              ended.complete(null);
-            });
+        CoordinatorOptions.DEFAULT.withInterceptor(work -> {
+          work.proceed();
+          ended.complete(null);
+        });
     try (Coordinator coordinator = Coordinator.of(client, options)) {
       CoordinatedTimers<String> reminders = coordinator.timers("reminders", Codec.UTF8);
       reminders.set("order-7", Schedule.at(Instant.now()), "call back");

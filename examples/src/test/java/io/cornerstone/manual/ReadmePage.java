@@ -63,12 +63,11 @@ abstract class ReadmePage {
     StmKey<Long> visits = StmKey.of("visits", Codec.DECIMAL);
     long count =
         Stm.of(client)
-            .call(
-                tx -> {
-                  long next = tx.get(visits).orElse(0L) + 1;
-                  tx.put(visits, next);
-                  return next;
-                });
+            .call(tx -> {
+              long next = tx.get(visits).orElse(0L) + 1;
+              tx.put(visits, next);
+              return next;
+            });
     return count;
   }
 }

@@ -14,17 +14,15 @@ import org.junit.jupiter.api.Test;
 abstract class SimulationPage extends Surroundings {
   @Test
   void everyInvoiceHasANumberOfItsOwn() {
-    Simulation.run(
-        world -> {
-          SimulatedCluster cluster = world.cluster(3);
-          List<Long> numbers = new ArrayList<>();
-          for (String name : List.of("anna", "bert")) {
-            world.process(
-                name, process -> new Invoices(process.connect(cluster)).start(numbers::add));
-          }
-          world.randomFaults();
-          world.advance(Duration.ofMinutes(2)); // A fraction of a second.
-          assertThat(numbers).doesNotHaveDuplicates();
-        });
+    Simulation.run(world -> {
+      SimulatedCluster cluster = world.cluster(3);
+      List<Long> numbers = new ArrayList<>();
+      for (String name : List.of("anna", "bert")) {
+        world.process(name, process -> new Invoices(process.connect(cluster)).start(numbers::add));
+      }
+      world.randomFaults();
+      world.advance(Duration.ofMinutes(2)); // A fraction of a second.
+      assertThat(numbers).doesNotHaveDuplicates();
+    });
   }
 }

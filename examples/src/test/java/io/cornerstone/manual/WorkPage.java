@@ -28,24 +28,21 @@ abstract class WorkPage extends Surroundings {
 
   CoordinatorOptions scopedValue() {
     CoordinatorOptions scoped =
-        CoordinatorOptions.DEFAULT.withInterceptor(
-            work ->
-                ScopedValue.where(WORK_NAME, work.name())
-                    .call(
-                        () -> {
-                          work.proceed();
-                          return null;
-                        }));
+        CoordinatorOptions.DEFAULT.withInterceptor(work ->
+            ScopedValue.where(WORK_NAME, work.name())
+                .call(() -> {
+                  work.proceed();
+                  return null;
+                }));
     return scoped;
   }
 
   CoordinatorOptions interceptor() {
     CoordinatorOptions options =
-        CoordinatorOptions.DEFAULT.withInterceptor(
-            work -> {
-              audit(work.kind() + " " + work.name() + ", attempt " + work.attempt());
-              work.proceed();
-            });
+        CoordinatorOptions.DEFAULT.withInterceptor(work -> {
+          audit(work.kind() + " " + work.name() + ", attempt " + work.attempt());
+          work.proceed();
+        });
     return options;
   }
 }

@@ -77,19 +77,18 @@ final class Check {
     final Map<String, List<URI>> checked = new LinkedHashMap<>();
     final Set<URI> seen = new HashSet<>();
     notNull(setting, members)
-        .forEach(
-            (name, urls) -> {
-              checked.put(notNull("a name in " + setting, name), peerUrls(setting, urls));
-              require(!urls.isEmpty(), "%s has no URL for %s", setting, name);
-              for (URI url : urls) {
-                require(
-                    PEER_SOCKETS.contains(url.getScheme()) || Endpoints.port(url) > 0,
-                    "%s: %s must have a port",
-                    setting,
-                    url);
-                require(seen.add(url), "%s contains %s twice", setting, url);
-              }
-            });
+        .forEach((name, urls) -> {
+          checked.put(notNull("a name in " + setting, name), peerUrls(setting, urls));
+          require(!urls.isEmpty(), "%s has no URL for %s", setting, name);
+          for (URI url : urls) {
+            require(
+                PEER_SOCKETS.contains(url.getScheme()) || Endpoints.port(url) > 0,
+                "%s: %s must have a port",
+                setting,
+                url);
+            require(seen.add(url), "%s contains %s twice", setting, url);
+          }
+        });
     return Map.copyOf(checked);
   }
 

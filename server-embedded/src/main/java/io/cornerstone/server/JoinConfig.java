@@ -224,13 +224,11 @@ public final class JoinConfig {
    * #withRestoresSnapshot}.
    */
   public JoinConfig withSnapshots(Path dir, Duration interval) {
-    return with(
-        copy -> {
-          copy.snapshotDir = Optional.of(Check.notNull("dir", dir));
-          copy.snapshotInterval =
-              Check.range(
-                  "snapshotInterval", SNAPSHOT_INTERVAL_MIN, SNAPSHOT_INTERVAL_MAX, interval);
-        });
+    return with(copy -> {
+      copy.snapshotDir = Optional.of(Check.notNull("dir", dir));
+      copy.snapshotInterval =
+          Check.range("snapshotInterval", SNAPSHOT_INTERVAL_MIN, SNAPSHOT_INTERVAL_MAX, interval);
+    });
   }
 
   /**

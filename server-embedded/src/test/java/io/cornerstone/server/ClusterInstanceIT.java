@@ -99,9 +99,8 @@ class ClusterInstanceIT {
         DEADLINE,
         () ->
             get(client.cluster().memberList()).members().stream()
-                .allMatch(
-                    member ->
-                        member.peerUrls().size() == 1 && urls.containsAll(member.peerUrls())));
+                .allMatch(member ->
+                    member.peerUrls().size() == 1 && urls.containsAll(member.peerUrls())));
   }
 
   @Test

@@ -92,12 +92,11 @@ class DashboardMetricsIT {
       awaitGrowth(cluster, before);
       endStreams(cluster);
       assertThat(before)
-          .allSatisfy(
-              scrape -> {
-                POSITIVE.forEach(name -> assertThat(scrape.sum(name)).as(name).isPositive());
-                assertThat(scrape.sum("etcd_server_proposals_pending")).isZero();
-                assertThat(scrape.sum(SEND_FAILURES)).isNotNaN();
-              });
+          .allSatisfy(scrape -> {
+            POSITIVE.forEach(name -> assertThat(scrape.sum(name)).as(name).isPositive());
+            assertThat(scrape.sum("etcd_server_proposals_pending")).isZero();
+            assertThat(scrape.sum(SEND_FAILURES)).isNotNaN();
+          });
       loseLeader(cluster, cluster.awaitLeader(), before);
     }
   }

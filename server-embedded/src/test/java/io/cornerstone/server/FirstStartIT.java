@@ -372,9 +372,8 @@ class FirstStartIT {
         () ->
             log.toString(StandardCharsets.UTF_8)
                 .lines()
-                .anyMatch(
-                    line ->
-                        Stream.of(peer, "different restores", detail).allMatch(line::contains)));
+                .anyMatch(line ->
+                    Stream.of(peer, "different restores", detail).allMatch(line::contains)));
   }
 
   private void assertRefused(ServerConfig config, String... parts) {

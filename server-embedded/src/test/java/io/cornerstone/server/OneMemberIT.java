@@ -171,11 +171,10 @@ class OneMemberIT {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
       final URI url = URI.create("http://127.0.0.1:" + taken.getLocalPort());
       final Path dataDir = temp.resolve("unused");
-      assertThatThrownBy(
-              () ->
-                  EmbeddedServer.start(
-                      ServerConfig.singleMember(dataDir)
-                          .withListeners(ListenerConfig.DEFAULT.withClientUrls(List.of(url)))))
+      assertThatThrownBy(() ->
+              EmbeddedServer.start(
+                  ServerConfig.singleMember(dataDir)
+                      .withListeners(ListenerConfig.DEFAULT.withClientUrls(List.of(url)))))
           .isInstanceOf(ServerStartException.class)
           .hasMessageContaining(url.toString())
           .hasMessageNotContaining("\n");
@@ -187,11 +186,9 @@ class OneMemberIT {
   void anUnusableKeyOfTokensPreventsTheStart() {
     final Path dataDir = temp.resolve("unused");
     final JwtConfig jwt = JwtConfig.of("ES256").withPrivateKey(temp.resolve("missing.pem"));
-    assertThatThrownBy(
-            () ->
-                EmbeddedServer.start(
-                    ServerConfig.singleMember(dataDir)
-                        .withAccess(AccessConfig.DEFAULT.withJwt(jwt))))
+    assertThatThrownBy(() ->
+            EmbeddedServer.start(
+                ServerConfig.singleMember(dataDir).withAccess(AccessConfig.DEFAULT.withJwt(jwt))))
         .isInstanceOf(ServerStartException.class)
         .hasMessageContaining("missing.pem")
         .hasMessageNotContaining("\n");

@@ -13,12 +13,11 @@ public final class StartWarnings {
   public static List<String> with(String text, Callable<AutoCloseable> start) throws Exception {
     final List<String> lines = new ArrayList<>();
     final ServerLog.Sink before =
-        ServerLog.copyTo(
-            (level, message, failure) -> {
-              if (level.equals("WARN") && message.contains(text)) {
-                lines.add(message);
-              }
-            });
+        ServerLog.copyTo((level, message, failure) -> {
+          if (level.equals("WARN") && message.contains(text)) {
+            lines.add(message);
+          }
+        });
     try {
       start.call().close();
     } finally {

@@ -322,10 +322,9 @@ class TlsIT {
         .isInstanceOf(ServerStartException.class)
         .hasMessage("clientTls has no certificate, which https://127.0.0.1:0 needs");
     final Path missing = directory.resolve("missing.pem");
-    assertThatThrownBy(
-            () ->
-                EmbeddedServer.start(
-                    config.withClientTls(TlsConfig.DEFAULT.withCertificate(missing, missing))))
+    assertThatThrownBy(() ->
+            EmbeddedServer.start(
+                config.withClientTls(TlsConfig.DEFAULT.withCertificate(missing, missing))))
         .isInstanceOf(ServerStartException.class)
         .hasMessage("client TLS: no such file: " + missing);
   }

@@ -85,13 +85,11 @@ class AbortedTransactionIT {
 
   @Test
   void aCaughtFailureSendsNothingAndTellsTheCaller() {
-    assertThatThrownBy(
-            () ->
-                transaction.executeWithoutResult(
-                    status -> {
-                      queue.putAfterCommit("a");
-                      database.isAborted = true;
-                    }))
+    assertThatThrownBy(() ->
+            transaction.executeWithoutResult(status -> {
+              queue.putAfterCommit("a");
+              database.isAborted = true;
+            }))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("PostgreSQL has aborted");
     assertThat(database.calls).contains("rollback").doesNotContain("commit");
@@ -103,11 +101,10 @@ class AbortedTransactionIT {
     transaction.executeWithoutResult(status -> {});
     assertThat(database.calls).doesNotContain("getMetaData", "createStatement");
 
-    transaction.executeWithoutResult(
-        status -> {
-          queue.putAfterCommit("a");
-          queue.putAfterCommit("b");
-        });
+    transaction.executeWithoutResult(status -> {
+      queue.putAfterCommit("a");
+      queue.putAfterCommit("b");
+    });
     assertThat(database.calls).containsOnlyOnce("createStatement");
     assertThat(queue.async().counts().join().waiting()).isEqualTo(2);
   }

@@ -57,12 +57,11 @@ class ActuatorIT {
   void isDownButAliveWithoutTheCluster(@Autowired TestCluster cluster) throws Exception {
     await()
         .atMost(Duration.ofSeconds(30))
-        .untilAsserted(
-            () -> {
-              HttpResponse<String> health = get("health/cornerstone");
-              assertThat(health.statusCode()).isEqualTo(200);
-              assertThat(health.body()).contains("\"UP\"", cluster.endpoints().get(0));
-            });
+        .untilAsserted(() -> {
+          HttpResponse<String> health = get("health/cornerstone");
+          assertThat(health.statusCode()).isEqualTo(200);
+          assertThat(health.body()).contains("\"UP\"", cluster.endpoints().get(0));
+        });
 
     var unused = cluster.faults().clients(cluster.member(0)).cut();
     assertThat(get("health/cornerstone").body())

@@ -28,15 +28,13 @@ class AdapterPromisesIT {
     cluster
         .runner(CornerstoneShedLockAutoConfiguration.class)
         .withPropertyValues("cornerstone.shedlock.prefix=jobs/")
-        .run(
-            context -> {
-              var report =
-                  new LockConfiguration(
-                      Instant.now(), "report", Duration.ofHours(1), Duration.ZERO);
-              SimpleLock lock = context.getBean(LockProvider.class).lock(report).orElseThrow();
-              assertThat(cluster.under("jobs/report")).hasSize(1);
-              lock.unlock();
-            });
+        .run(context -> {
+          var report =
+              new LockConfiguration(Instant.now(), "report", Duration.ofHours(1), Duration.ZERO);
+          SimpleLock lock = context.getBean(LockProvider.class).lock(report).orElseThrow();
+          assertThat(cluster.under("jobs/report")).hasSize(1);
+          lock.unlock();
+        });
   }
 
   @Test
@@ -48,22 +46,21 @@ class AdapterPromisesIT {
             "cornerstone.integration.locks.prefix=a/",
             "cornerstone.integration.leader.prefix=b/",
             "cornerstone.integration.metadata.prefix=c/")
-        .run(
-            context -> {
-              Lock lock = context.getBean(LockRegistry.class).obtain("key");
-              lock.lock();
-              try {
-                assertThat(cluster.under("a/key/")).hasSize(1);
-              } finally {
-                lock.unlock();
-              }
-              eventually(() -> !cluster.under("b/").isEmpty());
-              assertThat(cluster.under("leaders/")).isEmpty();
-              context.getBean(ConcurrentMetadataStore.class).put("key", "value");
-              assertThat(cluster.under("c/key"))
-                  .singleElement()
-                  .matches(entry -> entry.lease().isNone());
-            });
+        .run(context -> {
+          Lock lock = context.getBean(LockRegistry.class).obtain("key");
+          lock.lock();
+          try {
+            assertThat(cluster.under("a/key/")).hasSize(1);
+          } finally {
+            lock.unlock();
+          }
+          eventually(() -> !cluster.under("b/").isEmpty());
+          assertThat(cluster.under("leaders/")).isEmpty();
+          context.getBean(ConcurrentMetadataStore.class).put("key", "value");
+          assertThat(cluster.under("c/key"))
+              .singleElement()
+              .matches(entry -> entry.lease().isNone());
+        });
   }
 
   @Test
@@ -80,15 +77,14 @@ class AdapterPromisesIT {
             "cornerstone.discovery.host=localhost",
             "cornerstone.discovery.port=8443",
             "cornerstone.discovery.secure=true")
-        .run(
-            context -> {
-              DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
-              eventually(() -> !discovery.getInstances("orders").isEmpty());
-              ServiceInstance found = discovery.getInstances("orders").get(0);
-              assertThat(found.getUri()).hasToString("https://localhost:8443");
-              assertThat(found.getInstanceId()).isEqualTo("localhost:8443");
-              assertThat(discovery.getServices()).containsExactly("orders");
-              assertThat(cluster.under("apps/orders/")).hasSize(1);
-            });
+        .run(context -> {
+          DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
+          eventually(() -> !discovery.getInstances("orders").isEmpty());
+          ServiceInstance found = discovery.getInstances("orders").get(0);
+          assertThat(found.getUri()).hasToString("https://localhost:8443");
+          assertThat(found.getInstanceId()).isEqualTo("localhost:8443");
+          assertThat(discovery.getServices()).containsExactly("orders");
+          assertThat(cluster.under("apps/orders/")).hasSize(1);
+        });
   }
 }

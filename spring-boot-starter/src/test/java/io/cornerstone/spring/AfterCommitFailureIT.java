@@ -43,34 +43,29 @@ class AfterCommitFailureIT {
   @Test
   void theCallerLearnsThatOnlyTheDatabaseHasCommitted() {
     withoutCluster()
-        .run(
-            context -> {
-              Coordinator coordinator = context.getBean(Coordinator.class);
-              TransactionTemplate transaction =
-                  new TransactionTemplate(context.getBean(Manager.class));
-              AtomicInteger otherCallbacks = new AtomicInteger();
-              assertThatThrownBy(
-                      () ->
-                          transaction.executeWithoutResult(
-                              status -> {
-                                for (int i = 0; i < 1_000; i++) {
-                                  coordinator.queue("orders", Codec.UTF8).putAfterCommit("a");
-                                }
-                                coordinator.topic("news", Codec.UTF8).publishAfterCommit("a");
-                                for (int i = 1; i <= 20; i++) {
-                                  coordinator.queue("late" + i, Codec.UTF8).putAfterCommit("a");
-                                }
-                                AfterCommitIT.afterCommit(otherCallbacks::incrementAndGet);
-                              }))
-                  .isInstanceOf(AfterCommitException.class)
-                  .hasMessageContaining("has committed, but the write to the queue orders")
-                  .hasMessageContaining("the write to the topic news has failed")
-                  .hasMessageContaining(
-                      "not sent: 1019 writes to the queue orders, the queue late1,")
-                  .hasMessageEndingWith("the queue late20")
-                  .hasCauseInstanceOf(TimeoutException.class);
-              assertThat(otherCallbacks).hasValue(1);
-            });
+        .run(context -> {
+          Coordinator coordinator = context.getBean(Coordinator.class);
+          TransactionTemplate transaction = new TransactionTemplate(context.getBean(Manager.class));
+          AtomicInteger otherCallbacks = new AtomicInteger();
+          assertThatThrownBy(() ->
+                  transaction.executeWithoutResult(status -> {
+                    for (int i = 0; i < 1_000; i++) {
+                      coordinator.queue("orders", Codec.UTF8).putAfterCommit("a");
+                    }
+                    coordinator.topic("news", Codec.UTF8).publishAfterCommit("a");
+                    for (int i = 1; i <= 20; i++) {
+                      coordinator.queue("late" + i, Codec.UTF8).putAfterCommit("a");
+                    }
+                    AfterCommitIT.afterCommit(otherCallbacks::incrementAndGet);
+                  }))
+              .isInstanceOf(AfterCommitException.class)
+              .hasMessageContaining("has committed, but the write to the queue orders")
+              .hasMessageContaining("the write to the topic news has failed")
+              .hasMessageContaining("not sent: 1019 writes to the queue orders, the queue late1,")
+              .hasMessageEndingWith("the queue late20")
+              .hasCauseInstanceOf(TimeoutException.class);
+          assertThat(otherCallbacks).hasValue(1);
+        });
   }
 
   @Test
@@ -78,26 +73,23 @@ class AfterCommitFailureIT {
     cluster
         .runner()
         .withBean(Manager.class, Manager::new)
-        .run(
-            context -> {
-              Coordinator coordinator = context.getBean(Coordinator.class);
-              CoordinatedQueue<String> audit =
-                  coordinator.queue("audit", Codec.UTF8, QueueOptions.DEFAULT.withCapacity(1));
-              CoordinatedQueue<String> orders = coordinator.queue("orders", Codec.UTF8);
-              audit.put("first");
-              assertThatThrownBy(
-                      () ->
-                          new TransactionTemplate(context.getBean(Manager.class))
-                              .executeWithoutResult(
-                                  status -> {
-                                    audit.putAfterCommit("a");
-                                    orders.putAfterCommit("a");
-                                    audit.putAfterCommit("b");
-                                  }))
-                  .isInstanceOf(AfterCommitException.class)
-                  .hasMessageEndingWith("not sent: 1 write to the queue audit");
-              assertThat(orders.async().counts().join().waiting()).isEqualTo(1);
-            });
+        .run(context -> {
+          Coordinator coordinator = context.getBean(Coordinator.class);
+          CoordinatedQueue<String> audit =
+              coordinator.queue("audit", Codec.UTF8, QueueOptions.DEFAULT.withCapacity(1));
+          CoordinatedQueue<String> orders = coordinator.queue("orders", Codec.UTF8);
+          audit.put("first");
+          assertThatThrownBy(() ->
+                  new TransactionTemplate(context.getBean(Manager.class))
+                      .executeWithoutResult(status -> {
+                        audit.putAfterCommit("a");
+                        orders.putAfterCommit("a");
+                        audit.putAfterCommit("b");
+                      }))
+              .isInstanceOf(AfterCommitException.class)
+              .hasMessageEndingWith("not sent: 1 write to the queue audit");
+          assertThat(orders.async().counts().join().waiting()).isEqualTo(1);
+        });
   }
 
   @Test
@@ -111,27 +103,25 @@ class AfterCommitFailureIT {
                 each.timers("a", Codec.UTF8)
                     .setAfterCommit("a", Schedule.every(Duration.ofDays(1)), ""));
     withoutCluster()
-        .run(
-            context -> {
-              for (Consumer<Coordinator> write : writes) {
-                assertThatThrownBy(() -> write.accept(context.getBean(Coordinator.class)))
-                    .isInstanceOf(AfterCommitException.class)
-                    .hasMessageStartingWith("no transaction is open");
-              }
-            });
+        .run(context -> {
+          for (Consumer<Coordinator> write : writes) {
+            assertThatThrownBy(() -> write.accept(context.getBean(Coordinator.class)))
+                .isInstanceOf(AfterCommitException.class)
+                .hasMessageStartingWith("no transaction is open");
+          }
+        });
   }
 
   @Test
   void aFailureThatCannotBeThrownIsLogged(CapturedOutput log) {
     withoutCluster()
-        .run(
-            context -> {
-              Coordinator coordinator = context.getBean(Coordinator.class);
-              new TransactionTemplate(new Manager())
-                  .executeWithoutResult(
-                      status -> coordinator.queue("orders", Codec.UTF8).putAfterCommit("a"));
-              assertThat(log).contains("ERROR", "has committed, but the write to the queue orders");
-            });
+        .run(context -> {
+          Coordinator coordinator = context.getBean(Coordinator.class);
+          new TransactionTemplate(new Manager())
+              .executeWithoutResult(
+                  status -> coordinator.queue("orders", Codec.UTF8).putAfterCommit("a"));
+          assertThat(log).contains("ERROR", "has committed, but the write to the queue orders");
+        });
   }
 
   /** The coordinator is the application's own. */
@@ -142,23 +132,20 @@ class AfterCommitFailureIT {
         .withBean(Coordinator.class, () -> Coordinator.connect(cluster.config()))
         .withBean(Manager.class, Manager::new)
         .withBean(Reactive.class, Reactive::new)
-        .run(
-            context -> {
-              CoordinatedQueue<String> orders =
-                  context.getBean(Coordinator.class).queue("orders", Codec.UTF8);
-              Mono<Object> reactive =
-                  Mono.fromRunnable(() -> orders.putAfterCommit("early"))
-                      .as(
-                          TransactionalOperator.create(context.getBean(Reactive.class))
-                              ::transactional);
-              assertThatThrownBy(reactive::block)
-                  .isInstanceOf(IllegalStateException.class)
-                  .hasMessageContaining("after the transactional publisher");
+        .run(context -> {
+          CoordinatedQueue<String> orders =
+              context.getBean(Coordinator.class).queue("orders", Codec.UTF8);
+          Mono<Object> reactive =
+              Mono.fromRunnable(() -> orders.putAfterCommit("early"))
+                  .as(TransactionalOperator.create(context.getBean(Reactive.class))::transactional);
+          assertThatThrownBy(reactive::block)
+              .isInstanceOf(IllegalStateException.class)
+              .hasMessageContaining("after the transactional publisher");
 
-              new TransactionTemplate(context.getBean(Manager.class))
-                  .executeWithoutResult(status -> orders.putAfterCommit("blocking"));
-              assertThat(orders.async().take().join().payload()).isEqualTo("blocking");
-            });
+          new TransactionTemplate(context.getBean(Manager.class))
+              .executeWithoutResult(status -> orders.putAfterCommit("blocking"));
+          assertThat(orders.async().take().join().payload()).isEqualTo("blocking");
+        });
   }
 
   @SuppressWarnings("serial")

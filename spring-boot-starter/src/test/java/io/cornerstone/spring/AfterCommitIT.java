@@ -210,25 +210,23 @@ class AfterCommitIT {
     List<String> messages = new CopyOnWriteArrayList<>();
     topic.onMessage(messages::add);
     timers.set("kept", DAILY, "old");
-    rollBack(
-        () -> {
-          queue.putAfterCommit("declined");
-          topic.publishAfterCommit("declined");
-          timers.setAfterCommit("declined", DAILY, "");
-          timers.cancelAfterCommit("kept");
-        });
-    commit(
-        () -> {
-          for (String each : List.of("a", "b")) {
-            queue.putAfterCommit(each, ItemOptions.DEFAULT.withDeduplicationKey(each));
-            queue.putAfterCommit(each, ItemOptions.DEFAULT.withDeduplicationKey(each));
-            topic.publishAfterCommit(each);
-            timers.setAfterCommit(each, DAILY, each);
-          }
-          timers.cancelAfterCommit("a");
-          manager.nextFlush = () -> assertThat(takeAll()).isEmpty();
-          assertThat(timers.get("b")).isEmpty();
-        });
+    rollBack(() -> {
+      queue.putAfterCommit("declined");
+      topic.publishAfterCommit("declined");
+      timers.setAfterCommit("declined", DAILY, "");
+      timers.cancelAfterCommit("kept");
+    });
+    commit(() -> {
+      for (String each : List.of("a", "b")) {
+        queue.putAfterCommit(each, ItemOptions.DEFAULT.withDeduplicationKey(each));
+        queue.putAfterCommit(each, ItemOptions.DEFAULT.withDeduplicationKey(each));
+        topic.publishAfterCommit(each);
+        timers.setAfterCommit(each, DAILY, each);
+      }
+      timers.cancelAfterCommit("a");
+      manager.nextFlush = () -> assertThat(takeAll()).isEmpty();
+      assertThat(timers.get("b")).isEmpty();
+    });
 
     assertThat(takeAll()).containsExactly("a", "b");
     assertThat(timers.list("", "", 10)).map(timer -> timer.key()).containsExactly("b", "kept");
@@ -260,65 +258,60 @@ class AfterCommitIT {
 
   @Test
   void anItemFollowsTheTransactionThatReallyCommits() {
-    rollBack(
-        () -> {
-          queue.putAfterCommit("outer");
-          commit(() -> queue.putAfterCommit("joined"));
-          commit(PROPAGATION_NESTED, () -> queue.putAfterCommit("nested"));
-          commit(PROPAGATION_REQUIRES_NEW, () -> queue.putAfterCommit("new"));
-          assertThat(takeAll()).containsExactly("new");
-        });
+    rollBack(() -> {
+      queue.putAfterCommit("outer");
+      commit(() -> queue.putAfterCommit("joined"));
+      commit(PROPAGATION_NESTED, () -> queue.putAfterCommit("nested"));
+      commit(PROPAGATION_REQUIRES_NEW, () -> queue.putAfterCommit("new"));
+      assertThat(takeAll()).containsExactly("new");
+    });
     commit(() -> rollBack(PROPAGATION_REQUIRES_NEW, () -> queue.putAfterCommit("declined")));
     assertThat(takeAll()).isEmpty();
   }
 
   @Test
   void aRollbackToASavepointDropsOnlyTheItemsAfterIt() {
-    commit(
-        () -> {
-          rollBack(PROPAGATION_NESTED, () -> queue.putAfterCommit("before any other"));
-          queue.putAfterCommit("a");
-          rollBack(
-              PROPAGATION_NESTED,
-              () -> commit(PROPAGATION_NESTED, () -> queue.putAfterCommit("two levels")));
-          commit(
-              PROPAGATION_NESTED,
-              () -> {
-                queue.putAfterCommit("b");
-                rollBack(PROPAGATION_NESTED, () -> queue.putAfterCommit("inner"));
-              });
-          queue.putAfterCommit("c");
-        });
+    commit(() -> {
+      rollBack(PROPAGATION_NESTED, () -> queue.putAfterCommit("before any other"));
+      queue.putAfterCommit("a");
+      rollBack(
+          PROPAGATION_NESTED,
+          () -> commit(PROPAGATION_NESTED, () -> queue.putAfterCommit("two levels")));
+      commit(
+          PROPAGATION_NESTED,
+          () -> {
+            queue.putAfterCommit("b");
+            rollBack(PROPAGATION_NESTED, () -> queue.putAfterCommit("inner"));
+          });
+      queue.putAfterCommit("c");
+    });
     assertThat(takeAll()).containsExactly("a", "b", "c");
   }
 
   @Test
   void noCallbackOfATransactionLosesItsItem() {
-    commit(
-        () -> {
-          events.publishEvent(new Before(() -> queue.putAfterCommit("before")));
-          manager.nextFlush =
-              () -> {
-                queue.putAfterCommit("flush");
-                afterCommit(() -> queue.putAfterCommit("last callback"));
-              };
-          afterCommit(() -> queue.putAfterCommit("callback"));
-          events.publishEvent(new After(() -> queue.putAfterCommit("listener")));
-          events.publishEvent(new After(() -> commit(() -> queue.putAfterCommit("joined"))));
-        });
+    commit(() -> {
+      events.publishEvent(new Before(() -> queue.putAfterCommit("before")));
+      manager.nextFlush =
+          () -> {
+            queue.putAfterCommit("flush");
+            afterCommit(() -> queue.putAfterCommit("last callback"));
+          };
+      afterCommit(() -> queue.putAfterCommit("callback"));
+      events.publishEvent(new After(() -> queue.putAfterCommit("listener")));
+      events.publishEvent(new After(() -> commit(() -> queue.putAfterCommit("joined"))));
+    });
     assertThat(takeAll())
         .containsExactly("before", "flush", "callback", "last callback", "listener", "joined");
   }
 
   @Test
   void anotherCallbackThatThrowsDoesNotLoseTheItem() {
-    assertThatThrownBy(
-            () ->
-                commit(
-                    () -> {
-                      afterCommit(() -> Integer.parseInt("broken"));
-                      queue.putAfterCommit("a");
-                    }))
+    assertThatThrownBy(() ->
+            commit(() -> {
+              afterCommit(() -> Integer.parseInt("broken"));
+              queue.putAfterCommit("a");
+            }))
         .isInstanceOf(NumberFormatException.class);
     assertThat(takeAll()).containsExactly("a");
   }
@@ -360,11 +353,10 @@ class AfterCommitIT {
 
   @Test
   void anInterruptDoesNotLoseTheItem() {
-    commit(
-        () -> {
-          queue.putAfterCommit("a");
-          afterCommit(Thread.currentThread()::interrupt);
-        });
+    commit(() -> {
+      queue.putAfterCommit("a");
+      afterCommit(Thread.currentThread()::interrupt);
+    });
     assertThat(Thread.interrupted()).isTrue();
     assertThat(takeAll()).containsExactly("a");
   }
@@ -373,19 +365,18 @@ class AfterCommitIT {
   void payloadsAreEncodedAndCheckedBeforeTheCommit() {
     Codec<StringBuilder> mutable =
         Codec.of(text -> Bytes.of(text.toString()), bytes -> new StringBuilder(bytes.utf8()));
-    commit(
-        () -> {
-          StringBuilder order = new StringBuilder("first");
-          coordinator.queue(name, mutable).putAfterCommit(order);
-          order.append(" changed");
-          assertThatThrownBy(() -> timers.setAfterCommit("a", DAILY, "x".repeat(20_000)))
-              .hasMessageContaining("at most");
-          String huge = "x".repeat(2_000_000);
-          assertThatThrownBy(() -> queue.putAfterCommit(huge)).hasMessageContaining("at most");
-          assertThatThrownBy(() -> topic.publishAfterCommit(huge)).hasMessageContaining("at most");
-          assertThatThrownBy(() -> timers.cancelAfterCommit(""))
-              .isInstanceOf(IllegalArgumentException.class);
-        });
+    commit(() -> {
+      StringBuilder order = new StringBuilder("first");
+      coordinator.queue(name, mutable).putAfterCommit(order);
+      order.append(" changed");
+      assertThatThrownBy(() -> timers.setAfterCommit("a", DAILY, "x".repeat(20_000)))
+          .hasMessageContaining("at most");
+      String huge = "x".repeat(2_000_000);
+      assertThatThrownBy(() -> queue.putAfterCommit(huge)).hasMessageContaining("at most");
+      assertThatThrownBy(() -> topic.publishAfterCommit(huge)).hasMessageContaining("at most");
+      assertThatThrownBy(() -> timers.cancelAfterCommit(""))
+          .isInstanceOf(IllegalArgumentException.class);
+    });
     assertThat(takeAll()).containsExactly("first");
   }
 
@@ -423,12 +414,11 @@ class AfterCommitIT {
   @Test
   void aPlainPutThatCannotPrecedeACommitDoesNotWarn(CapturedOutput log) throws Exception {
     queue.put("none");
-    commit(
-        () -> {
-          commit(PROPAGATION_NOT_SUPPORTED, () -> queue.put("suspended"));
-          afterCommit(() -> queue.put("callback"));
-          events.publishEvent(new After(() -> unchecked(() -> queue.put("listener"))));
-        });
+    commit(() -> {
+      commit(PROPAGATION_NOT_SUPPORTED, () -> queue.put("suspended"));
+      afterCommit(() -> queue.put("callback"));
+      events.publishEvent(new After(() -> unchecked(() -> queue.put("listener"))));
+    });
     TransactionTemplate reading = new TransactionTemplate(manager);
     reading.setReadOnly(true);
     reading.executeWithoutResult(status -> unchecked(() -> queue.put("read-only")));

@@ -47,15 +47,14 @@ class AnnotatedInnerWorkIT {
   void theCallerIsStillInterruptedAfterTheMethod(TestNamespace keys) {
     Contexts.on(keys)
         .withBean(Methods.class)
-        .run(
-            context -> {
-              Coordinator coordinator = context.getBean(Coordinator.class);
-              Methods bean = context.getBean(Methods.class);
-              Contexts.until(() -> context.getBean(LeaderStatus.class).isLeader("leader"));
+        .run(context -> {
+          Coordinator coordinator = context.getBean(Coordinator.class);
+          Methods bean = context.getBean(Methods.class);
+          Contexts.until(() -> context.getBean(LeaderStatus.class).isLeader("leader"));
 
-              callInStoppedWork(coordinator, "lock", bean::lock);
-              callInStoppedWork(coordinator, "leader", bean::leader);
-            });
+          callInStoppedWork(coordinator, "lock", bean::lock);
+          callInStoppedWork(coordinator, "leader", bean::leader);
+        });
 
     assertThat(isInterruptedAfter).isEqualTo(Map.of("lock", true, "leader", true));
   }

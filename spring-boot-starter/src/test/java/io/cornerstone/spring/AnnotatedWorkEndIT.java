@@ -141,21 +141,20 @@ class AnnotatedWorkEndIT {
   }
 
   private Methods methods(Way way, Loss loss, Client client) {
-    return new Methods(
-        (name, hold) -> {
-          if (!begun.contains(name)) {
-            db.update("insert into bookings values (?)", name);
-            begun.add(name);
-            awaitStop(LIMITED.contains(name) ? loss : Loss.NEVER, hold, client);
-            saveProgress(name);
-            if (way == Way.THROWS) {
-              throw new UnsupportedOperationException("the statement was cancelled");
-            } else if (way == Way.OBEYS) {
-              Thread.currentThread().interrupt();
-            }
-          }
-          return "a partial result";
-        });
+    return new Methods((name, hold) -> {
+      if (!begun.contains(name)) {
+        db.update("insert into bookings values (?)", name);
+        begun.add(name);
+        awaitStop(LIMITED.contains(name) ? loss : Loss.NEVER, hold, client);
+        saveProgress(name);
+        if (way == Way.THROWS) {
+          throw new UnsupportedOperationException("the statement was cancelled");
+        } else if (way == Way.OBEYS) {
+          Thread.currentThread().interrupt();
+        }
+      }
+      return "a partial result";
+    });
   }
 
   private static void awaitStop(Loss loss, Hold hold, Client client) {
@@ -175,10 +174,9 @@ class AnnotatedWorkEndIT {
     TransactionTemplate separate = new TransactionTemplate(manager);
     separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
     var unused =
-        catchThrowable(
-            () ->
-                separate.executeWithoutResult(
-                    status -> db.update("insert into progress values (?)", name)));
+        catchThrowable(() ->
+            separate.executeWithoutResult(
+                status -> db.update("insert into progress values (?)", name)));
   }
 
   private List<String> rows(String table) {
@@ -206,11 +204,10 @@ class AnnotatedWorkEndIT {
     contexts(keys, methods(way, Loss.NEVER, client), isVirtual, "1h")
         .withPropertyValues(
             "cornerstone.close-timeout=6s") // A quarter is for the interrupted work.
-        .run(
-            context -> {
-              startAll(context, isVirtual);
-              Contexts.until(() -> begun.size() == 7);
-            });
+        .run(context -> {
+          startAll(context, isVirtual);
+          Contexts.until(() -> begun.size() == 7);
+        });
 
     Contexts.until(() -> ends.size() == 7);
     String thrown = way == Way.THROWS ? "UnsupportedOperationException" : "CancellationException";

@@ -102,11 +102,10 @@ class AsyncLockIT {
     CompletableFuture<String> running = new CompletableFuture<>();
     CompletableFuture<String> stopped = new CompletableFuture<>();
     CompletableFuture<String> call =
-        work.limited(
-            () -> {
-              CurrentWork.onStop(() -> stopped.complete("stopped"));
-              return running;
-            });
+        work.limited(() -> {
+          CurrentWork.onStop(() -> stopped.complete("stopped"));
+          return running;
+        });
 
     assertThat(valueOf(stopped)).isEqualTo("stopped");
     assertThat(APP.isTaken("right")).isTrue();

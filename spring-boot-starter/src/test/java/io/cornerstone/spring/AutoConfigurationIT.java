@@ -37,30 +37,29 @@ class AutoConfigurationIT {
             "cornerstone.call-timeout=7s",
             "cornerstone.await-cluster=30s",
             "spring.application.name=shop")
-        .run(
-            context -> {
-              Client client = context.getBean(Client.class);
-              assertThat(client.config().callTimeout()).hasSeconds(7);
-              context
-                  .getBean(Coordinator.class)
-                  .lock("a")
-                  .run(
-                      Duration.ofSeconds(30),
-                      hold -> {
-                        hold.write(Op.put("color", "blue"));
-                        assertThat(
-                                other
-                                    .kv()
-                                    .get(KeyRange.prefix("a!about/"))
-                                    .join()
-                                    .kvs()
-                                    .get(0)
-                                    .value()
-                                    .utf8())
-                            .contains("shop");
-                      });
-              assertThat(other.kv().get("color").join().kvs()).hasSize(1);
-            });
+        .run(context -> {
+          Client client = context.getBean(Client.class);
+          assertThat(client.config().callTimeout()).hasSeconds(7);
+          context
+              .getBean(Coordinator.class)
+              .lock("a")
+              .run(
+                  Duration.ofSeconds(30),
+                  hold -> {
+                    hold.write(Op.put("color", "blue"));
+                    assertThat(
+                            other
+                                .kv()
+                                .get(KeyRange.prefix("a!about/"))
+                                .join()
+                                .kvs()
+                                .get(0)
+                                .value()
+                                .utf8())
+                        .contains("shop");
+                  });
+          assertThat(other.kv().get("color").join().kvs()).hasSize(1);
+        });
   }
 
   @Test
@@ -72,20 +71,16 @@ class AutoConfigurationIT {
   void failsIfToldToWaitForAClusterThatIsDown() {
     Contexts.withoutCluster()
         .withPropertyValues("cornerstone.await-cluster=100ms")
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context)).contains("within 100 ms", "127.0.0.1"));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context)).contains("within 100 ms", "127.0.0.1"));
   }
 
   @Test
   void canBeSwitchedOff() {
     Contexts.withoutCluster()
         .withPropertyValues("cornerstone.enabled=false")
-        .run(
-            context ->
-                assertThat(context)
-                    .doesNotHaveBean(Client.class)
-                    .doesNotHaveBean(Coordinator.class));
+        .run(context ->
+            assertThat(context).doesNotHaveBean(Client.class).doesNotHaveBean(Coordinator.class));
   }
 
   static class Stock {
@@ -105,14 +100,13 @@ class AutoConfigurationIT {
     Contexts.withoutCluster()
         .withPropertyValues("cornerstone.enabled=false")
         .withBean(Stock.class)
-        .run(
-            context -> {
-              assertThat(context.getBean(Stock.class).count()).contains(0L);
-              assertThat(context.getBean(LeaderStatus.class).isLeader("stock")).isTrue();
-              assertThat(context).hasSingleBean(QueueListeners.class);
-              assertThatThrownBy(context.getBean(Stock.class)::write)
-                  .hasMessageContaining("cornerstone.enabled=false");
-            });
+        .run(context -> {
+          assertThat(context.getBean(Stock.class).count()).contains(0L);
+          assertThat(context.getBean(LeaderStatus.class).isLeader("stock")).isTrue();
+          assertThat(context).hasSingleBean(QueueListeners.class);
+          assertThatThrownBy(context.getBean(Stock.class)::write)
+              .hasMessageContaining("cornerstone.enabled=false");
+        });
   }
 
   @Test
@@ -135,10 +129,9 @@ class AutoConfigurationIT {
   void prefersConnectionDetailsToProperties(TestNamespace keys) {
     Contexts.withoutCluster()
         .withBean(CornerstoneConnectionDetails.class, () -> keys::endpoints)
-        .run(
-            context ->
-                assertThat(context.getBean(Client.class).config().endpoints())
-                    .isEqualTo(keys.endpoints()));
+        .run(context ->
+            assertThat(context.getBean(Client.class).config().endpoints())
+                .isEqualTo(keys.endpoints()));
   }
 
   @ParameterizedTest
@@ -175,11 +168,8 @@ class AutoConfigurationIT {
   void explainsAWrongSetting(String setting, String explanation) {
     Contexts.withoutCluster()
         .withPropertyValues("cornerstone." + setting)
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context))
-                    .contains(explanation)
-                    .doesNotContain("hush"));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context)).contains(explanation).doesNotContain("hush"));
   }
 
   @Test
@@ -189,10 +179,9 @@ class AutoConfigurationIT {
       String remote = "http://2130706433:" + own.getLocalPort();
       Contexts.withoutCluster()
           .withPropertyValues("cornerstone.endpoints=" + remote, "cornerstone.ssl.server-name=a")
-          .run(
-              context ->
-                  assertThat(Contexts.analysisOf(context))
-                      .contains("in cornerstone.endpoints", "remove cornerstone.ssl.server-name"));
+          .run(context ->
+              assertThat(Contexts.analysisOf(context))
+                  .contains("in cornerstone.endpoints", "remove cornerstone.ssl.server-name"));
     }
   }
 

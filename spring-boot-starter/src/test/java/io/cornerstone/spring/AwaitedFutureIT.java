@@ -33,9 +33,8 @@ class AwaitedFutureIT {
     Contexts.on(keys)
         .withBean("pool", ForkJoinPool.class, () -> pool)
         .withBean(Work.class)
-        .run(
-            context ->
-                assertThat(context.getBean(Work.class).sharesItsThread(pool).get()).isFalse());
+        .run(context ->
+            assertThat(context.getBean(Work.class).sharesItsThread(pool).get()).isFalse());
     pool.shutdown();
   }
 }

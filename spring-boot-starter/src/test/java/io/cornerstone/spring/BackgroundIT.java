@@ -112,22 +112,21 @@ class BackgroundIT {
   @Test
   void submitsWorkThatOnlyAnotherInstanceRuns() {
     instance(OFF)
-        .run(
-            web -> {
-              Coordinator coordinator = web.getBean(Coordinator.class);
-              Codec<String> json = web.getBean(JsonCodecs.class).of(String.class);
-              coordinator.queue("orders", json).put("17");
-              coordinator.timers("reminders", json).set("17", Schedule.at(Instant.now()), "17");
-              web.getBean(QueueListeners.class).pause("orders");
-              web.getBean(QueueListeners.class).resume("orders");
-              web.stop();
-              web.start();
-              assertThatIllegalStateException().isThrownBy(coordinator.job("export")::runNow);
+        .run(web -> {
+          Coordinator coordinator = web.getBean(Coordinator.class);
+          Codec<String> json = web.getBean(JsonCodecs.class).of(String.class);
+          coordinator.queue("orders", json).put("17");
+          coordinator.timers("reminders", json).set("17", Schedule.at(Instant.now()), "17");
+          web.getBean(QueueListeners.class).pause("orders");
+          web.getBean(QueueListeners.class).resume("orders");
+          web.stop();
+          web.start();
+          assertThatIllegalStateException().isThrownBy(coordinator.job("export")::runNow);
 
-              instance().run(worker -> awaitAllWork(worker, coordinator));
+          instance().run(worker -> awaitAllWork(worker, coordinator));
 
-              assertThat(web.getBean(Work.class).ran()).isEmpty();
-            });
+          assertThat(web.getBean(Work.class).ran()).isEmpty();
+        });
   }
 
   private static void awaitAllWork(ApplicationContext worker, Coordinator ofWeb)
@@ -145,64 +144,60 @@ class BackgroundIT {
     Set<Thread> before = keepAliveThreads();
     instance(OFF)
         .withBean(EarlyCaller.class)
-        .run(
-            web -> {
-              LeaderStatus status = web.getBean(LeaderStatus.class);
-              assertThat(status.isLeader("outbox")).isFalse();
-              assertThatIllegalArgumentException().isThrownBy(() -> status.isLeader("outbx"));
-              assertThat(web.getBean(Work.class).relay()).isEmpty();
-              web.getBean(QueueListeners.class).resume("orders");
+        .run(web -> {
+          LeaderStatus status = web.getBean(LeaderStatus.class);
+          assertThat(status.isLeader("outbox")).isFalse();
+          assertThatIllegalArgumentException().isThrownBy(() -> status.isLeader("outbx"));
+          assertThat(web.getBean(Work.class).relay()).isEmpty();
+          web.getBean(QueueListeners.class).resume("orders");
 
-              assertThat(web.getBean(Work.class).ran()).isEmpty();
-              assertThat(cluster.under("")).isEmpty();
-              assertThat(keepAliveThreads()).isSubsetOf(before);
-              HoldsEndpoint.Holdings shown = web.getBean(HoldsEndpoint.class).holdings();
-              assertThat(shown.backgroundEnabled()).isFalse();
-              assertThat(shown.listeners()).hasSize(1);
-            });
+          assertThat(web.getBean(Work.class).ran()).isEmpty();
+          assertThat(cluster.under("")).isEmpty();
+          assertThat(keepAliveThreads()).isSubsetOf(before);
+          HoldsEndpoint.Holdings shown = web.getBean(HoldsEndpoint.class).holdings();
+          assertThat(shown.backgroundEnabled()).isFalse();
+          assertThat(shown.listeners()).hasSize(1);
+        });
   }
 
   @Test
   void locksAdaptersAndTheApplicationsOwnWorkersStillWork() {
     instance(OFF)
-        .run(
-            web -> {
-              assertThat(web.getBean(Work.class).book()).isPositive();
+        .run(web -> {
+          assertThat(web.getBean(Work.class).book()).isPositive();
 
-              Lock lock = (Lock) web.getBean(LockRegistry.class).obtain("file");
-              lock.lock();
-              assertThat(cluster.under("locks/file/")).hasSize(1);
-              lock.unlock();
-              web.getBean(ConcurrentMetadataStore.class).put("offset", "3");
-              assertThat(cluster.under("metadata/offset")).hasSize(1);
-              var report =
-                  new LockConfiguration(
-                      Instant.now(), "report", Duration.ofMinutes(1), Duration.ZERO);
-              web.getBean(LockProvider.class).lock(report).orElseThrow().unlock();
+          Lock lock = (Lock) web.getBean(LockRegistry.class).obtain("file");
+          lock.lock();
+          assertThat(cluster.under("locks/file/")).hasSize(1);
+          lock.unlock();
+          web.getBean(ConcurrentMetadataStore.class).put("offset", "3");
+          assertThat(cluster.under("metadata/offset")).hasSize(1);
+          var report =
+              new LockConfiguration(Instant.now(), "report", Duration.ofMinutes(1), Duration.ZERO);
+          web.getBean(LockProvider.class).lock(report).orElseThrow().unlock();
 
-              Set<String> own = ConcurrentHashMap.newKeySet();
-              Coordinator coordinator = web.getBean(Coordinator.class);
-              coordinator.queue("own", Codec.UTF8).onItem(1, own::add);
-              coordinator.queue("own", Codec.UTF8).put("item");
-              coordinator.lead(
-                  "own-leader",
-                  hold -> {
-                    own.add("leader");
-                    new CountDownLatch(1).await();
-                  });
-              Contexts.until(() -> own.equals(Set.of("item", "leader")));
-            });
+          Set<String> own = ConcurrentHashMap.newKeySet();
+          Coordinator coordinator = web.getBean(Coordinator.class);
+          coordinator.queue("own", Codec.UTF8).onItem(1, own::add);
+          coordinator.queue("own", Codec.UTF8).put("item");
+          coordinator.lead(
+              "own-leader",
+              hold -> {
+                own.add("leader");
+                new CountDownLatch(1).await();
+              });
+          Contexts.until(() -> own.equals(Set.of("item", "leader")));
+        });
   }
 
   @Test
   void isNotTheLeaderWithoutAClusterEither() {
     instance(OFF, "cornerstone.enabled=false")
-        .run(
-            context -> {
-              assertThat(context.getBean(Work.class).relay()).isEmpty();
-              assertThat(context.getBean(LeaderStatus.class).isLeader("outbox")).isFalse();
-              assertThat(context.getBean(Work.class).book()).isZero();
-            });
+        .run(context -> {
+          assertThat(context.getBean(Work.class).relay()).isEmpty();
+          assertThat(context.getBean(LeaderStatus.class).isLeader("outbox")).isFalse();
+          assertThat(context.getBean(Work.class).book()).isZero();
+        });
   }
 
   @ParameterizedTest
@@ -211,18 +206,16 @@ class BackgroundIT {
     Contexts.withoutCluster()
         .withPropertyValues(OFF)
         .withBean(bean)
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context))
-                    .contains(bean.getName() + ".run", explanation));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context))
+                .contains(bean.getName() + ".run", explanation));
   }
 
   @Test
   void aMisspelledSwitchEndsTheStart() {
     instance("cornerstone.background.enable=false")
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context))
-                    .contains("cornerstone.background.enable is unknown", "enabled"));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context))
+                .contains("cornerstone.background.enable is unknown", "enabled"));
   }
 }

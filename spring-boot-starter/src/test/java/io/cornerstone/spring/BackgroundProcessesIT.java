@@ -144,11 +144,8 @@ class BackgroundProcessesIT {
     await()
         .atMost(PATIENCE)
         .ignoreException(ConnectException.class)
-        .failFast(
-            () ->
-                assertThat(instance.process().isAlive())
-                    .as(Files.readString(instance.log()))
-                    .isTrue())
+        .failFast(() ->
+            assertThat(instance.process().isAlive()).as(Files.readString(instance.log())).isTrue())
         .untilAsserted(() -> assertThat(send(instance, "GET", "actuator/health")).contains("UP"));
   }
 

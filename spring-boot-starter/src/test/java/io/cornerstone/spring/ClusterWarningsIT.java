@@ -39,15 +39,14 @@ class ClusterWarningsIT {
             each -> each.timers("reminders", Codec.UTF8),
             each -> each.once("migration", hold -> {}));
     for (ThrowingConsumer<Coordinator> use : uses) {
-      embedded.run(
-          context -> {
-            Coordinator coordinator = context.getBean(Coordinator.class);
-            coordinator.lock("account").run(Duration.ofSeconds(30), hold -> {});
-            assertThat(lines(log, TEMPORARY)).hasSize(uses.indexOf(use));
-            use.accept(coordinator);
-            use.accept(coordinator);
-            assertThat(lines(log, TEMPORARY)).hasSize(uses.indexOf(use) + 1);
-          });
+      embedded.run(context -> {
+        Coordinator coordinator = context.getBean(Coordinator.class);
+        coordinator.lock("account").run(Duration.ofSeconds(30), hold -> {});
+        assertThat(lines(log, TEMPORARY)).hasSize(uses.indexOf(use));
+        use.accept(coordinator);
+        use.accept(coordinator);
+        assertThat(lines(log, TEMPORARY)).hasSize(uses.indexOf(use) + 1);
+      });
     }
   }
 

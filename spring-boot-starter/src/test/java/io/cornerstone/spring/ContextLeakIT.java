@@ -149,12 +149,11 @@ class ContextLeakIT {
       Contexts.on(keys)
           .withBean(Coordinator.class, () -> Coordinator.of(client))
           .withBean(Careless.class)
-          .run(
-              context ->
-                  assertBackgroundIsClean(
-                      context.getBean(Careless.class),
-                      context.getBean(Coordinator.class),
-                      context.getBean(JsonCodecs.class)));
+          .run(context ->
+              assertBackgroundIsClean(
+                  context.getBean(Careless.class),
+                  context.getBean(Coordinator.class),
+                  context.getBean(JsonCodecs.class)));
     }
   }
 

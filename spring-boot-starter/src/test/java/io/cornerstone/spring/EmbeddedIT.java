@@ -40,23 +40,20 @@ class EmbeddedIT {
     // Other settings, so this is another member, which needs the directory and the port.
     durable
         .withPropertyValues("cornerstone.embedded.history-kept=2h")
-        .run(
-            context ->
-                assertThat(context.getBean(Client.class).kv().get("color").join().kvs())
-                    .hasSize(1));
+        .run(context ->
+            assertThat(context.getBean(Client.class).kv().get("color").join().kvs()).hasSize(1));
   }
 
   @Test
   void startsItsTokensAboveThoseOfTheLastRun() {
     List<Long> tokens = new ArrayList<>();
     for (int run = 0; run < 2; run++) {
-      runner.run(
-          context -> {
-            CoordinatedLock lock = context.getBean(Coordinator.class).lock("stock");
-            for (int i = 0; i < 2; i++) {
-              tokens.add(lock.call(Duration.ofSeconds(30), CoordinatedHold::fencingToken));
-            }
-          });
+      runner.run(context -> {
+        CoordinatedLock lock = context.getBean(Coordinator.class).lock("stock");
+        for (int i = 0; i < 2; i++) {
+          tokens.add(lock.call(Duration.ofSeconds(30), CoordinatedHold::fencingToken));
+        }
+      });
     }
     assertThat(tokens).hasSize(4).isSorted().doesNotHaveDuplicates();
   }
@@ -65,19 +62,17 @@ class EmbeddedIT {
   void compactsItsHistory() {
     runner
         .withPropertyValues("cornerstone.embedded.history-kept=100ms")
-        .run(
-            context -> {
-              Client client = context.getBean(Client.class);
-              long first = client.kv().put("a", "1").join().revision();
-              client.kv().put("a", "2").join();
-              Contexts.until(
-                  () ->
-                      client
-                          .kv()
-                          .get("a", GetOptions.DEFAULT.withRevision(first))
-                          .handle((found, failure) -> failure != null)
-                          .join());
-            });
+        .run(context -> {
+          Client client = context.getBean(Client.class);
+          long first = client.kv().put("a", "1").join().revision();
+          client.kv().put("a", "2").join();
+          Contexts.until(() ->
+              client
+                  .kv()
+                  .get("a", GetOptions.DEFAULT.withRevision(first))
+                  .handle((found, failure) -> failure != null)
+                  .join());
+        });
   }
 
   @Test
@@ -89,10 +84,9 @@ class EmbeddedIT {
     try (Client client = Clients.connect(Binder.get(early))) {
       config = client.config();
     }
-    runner.run(
-        context ->
-            assertThat(context.getBean(Client.class).config().endpoints())
-                .isEqualTo(config.endpoints()));
+    runner.run(context ->
+        assertThat(context.getBean(Client.class).config().endpoints())
+            .isEqualTo(config.endpoints()));
   }
 
   @Test
@@ -101,10 +95,9 @@ class EmbeddedIT {
       runner
           .withPropertyValues(
               "cornerstone.embedded.client-url=http://127.0.0.1:" + taken.getLocalPort())
-          .run(
-              context ->
-                  assertThat(Contexts.analysisOf(context))
-                      .contains("cannot start", ":" + taken.getLocalPort()));
+          .run(context ->
+              assertThat(Contexts.analysisOf(context))
+                  .contains("cannot start", ":" + taken.getLocalPort()));
     }
   }
 

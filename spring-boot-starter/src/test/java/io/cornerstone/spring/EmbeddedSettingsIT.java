@@ -39,9 +39,8 @@ class EmbeddedSettingsIT {
   void refusesTheStartBeforeItWritesData(
       String variables, String profile, String file, String remedy) {
     application(variables, profile, file)
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context)).contains(remedy).doesNotContain("hush"));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context)).contains(remedy).doesNotContain("hush"));
 
     assertThat(data).isEmptyDirectory();
   }
@@ -58,24 +57,22 @@ class EmbeddedSettingsIT {
           """)
   void usesTheMember(String variables, String profile, String file) {
     application(variables, profile, file)
-        .run(
-            context ->
-                assertThat(context.getBean(CornerstoneConnectionDetails.class))
-                    .isInstanceOf(EmbeddedMember.class));
+        .run(context ->
+            assertThat(context.getBean(CornerstoneConnectionDetails.class))
+                .isInstanceOf(EmbeddedMember.class));
   }
 
   private ApplicationContextRunner application(String variables, String profile, String file) {
     return Contexts.bare()
         .withPropertyValues("cornerstone.embedded.data-dir=" + data)
-        .withInitializer(
-            context -> {
-              MutablePropertySources sources = context.getEnvironment().getPropertySources();
-              sources.addLast(
-                  new SystemEnvironmentPropertySource(
-                      "pod-systemEnvironment", settings("CORNERSTONE_", variables)));
-              sources.addLast(new MapPropertySource("profile", settings("cornerstone.", profile)));
-              sources.addLast(new MapPropertySource("file", settings("cornerstone.", file)));
-            });
+        .withInitializer(context -> {
+          MutablePropertySources sources = context.getEnvironment().getPropertySources();
+          sources.addLast(
+              new SystemEnvironmentPropertySource(
+                  "pod-systemEnvironment", settings("CORNERSTONE_", variables)));
+          sources.addLast(new MapPropertySource("profile", settings("cornerstone.", profile)));
+          sources.addLast(new MapPropertySource("file", settings("cornerstone.", file)));
+        });
   }
 
   private static Map<String, Object> settings(String prefix, String line) {

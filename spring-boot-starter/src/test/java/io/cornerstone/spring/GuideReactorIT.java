@@ -58,12 +58,11 @@ class GuideReactorIT {
     Mono<String> report =
         Mono.fromFuture(() -> coordinator.sessions().session())
             .map(session -> new Mutex(session, "locks/report"))
-            .flatMap(
-                mutex ->
-                    Mono.fromFuture(
-                        mutex.callAsync(
-                            Duration.ofSeconds(5),
-                            hold -> writeReport(hold.fencingToken()).toFuture())))
+            .flatMap(mutex ->
+                Mono.fromFuture(
+                    mutex.callAsync(
+                        Duration.ofSeconds(5),
+                        hold -> writeReport(hold.fencingToken()).toFuture())))
             .timeout(Duration.ofSeconds(30));
     return report;
   }

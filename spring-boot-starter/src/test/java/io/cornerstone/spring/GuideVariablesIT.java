@@ -53,26 +53,24 @@ class GuideVariablesIT {
     String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
 
     Contexts.bare()
-        .withInitializer(
-            context ->
-                context
-                    .getEnvironment()
-                    .getPropertySources()
-                    .replace(name, new SystemEnvironmentPropertySource(name, variables)))
+        .withInitializer(context ->
+            context
+                .getEnvironment()
+                .getPropertySources()
+                .replace(name, new SystemEnvironmentPropertySource(name, variables)))
         .withPropertyValues("cornerstone.embedded.voters=1", "cornerstone.call-timeout=60s")
-        .run(
-            context -> {
-              Client client = context.getBean(Client.class);
-              client.kv().put("color", "blue").join();
-              CornerstoneProperties.Embedded settings =
-                  context.getBean(CornerstoneProperties.class).embedded();
-              assertThat(settings.clusterName()).isEqualTo("shop.test");
-              assertThat(settings.dataDir()).isEqualTo(data.toString());
-              assertThat(Arrays.asList(settings.secret(), settings.host(), settings.zone()))
-                  .containsOnly(SECRET);
-              assertThat(settings.acceptedSecret()).isEqualTo(SECRET);
-              assertThat(client.cluster().memberList().join().members().get(0).peerUrls())
-                  .containsExactly("https://" + address);
-            });
+        .run(context -> {
+          Client client = context.getBean(Client.class);
+          client.kv().put("color", "blue").join();
+          CornerstoneProperties.Embedded settings =
+              context.getBean(CornerstoneProperties.class).embedded();
+          assertThat(settings.clusterName()).isEqualTo("shop.test");
+          assertThat(settings.dataDir()).isEqualTo(data.toString());
+          assertThat(Arrays.asList(settings.secret(), settings.host(), settings.zone()))
+              .containsOnly(SECRET);
+          assertThat(settings.acceptedSecret()).isEqualTo(SECRET);
+          assertThat(client.cluster().memberList().join().members().get(0).peerUrls())
+              .containsExactly("https://" + address);
+        });
   }
 }

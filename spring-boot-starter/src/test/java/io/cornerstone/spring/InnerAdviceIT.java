@@ -86,12 +86,11 @@ class InnerAdviceIT {
     runner()
         .withBean(Retries.class, () -> new Retries(retryOrder))
         .withBean(Accounts.class)
-        .run(
-            context -> {
-              Accounts accounts = context.getBean(Accounts.class);
-              assertThatThrownBy(accounts::book).hasMessage("planted");
-              acquisitions.set(accounts.acquisitions());
-            });
+        .run(context -> {
+          Accounts accounts = context.getBean(Accounts.class);
+          assertThatThrownBy(accounts::book).hasMessage("planted");
+          acquisitions.set(accounts.acquisitions());
+        });
     return acquisitions.get();
   }
 

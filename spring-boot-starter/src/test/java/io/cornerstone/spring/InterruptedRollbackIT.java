@@ -53,26 +53,25 @@ class InterruptedRollbackIT {
           .withBean(DataSourceTransactionManager.class, source)
           .withBean(JdbcTemplate.class, () -> db)
           .withBean(Methods.class)
-          .run(
-              context -> {
-                Methods bean = context.getBean(Methods.class);
-                Consumer<Runnable> inInnerLock =
-                    stop -> {
-                      var unused = catchThrowable(() -> bean.inner(stop));
-                    };
-                assertThat(book(context, inInnerLock))
-                    .isInstanceOf(HoldLostException.class)
-                    .cause()
-                    .hasMessageContaining("the transaction is rolled back");
+          .run(context -> {
+            Methods bean = context.getBean(Methods.class);
+            Consumer<Runnable> inInnerLock =
+                stop -> {
+                  var unused = catchThrowable(() -> bean.inner(stop));
+                };
+            assertThat(book(context, inInnerLock))
+                .isInstanceOf(HoldLostException.class)
+                .cause()
+                .hasMessageContaining("the transaction is rolled back");
 
-                // The connection is closed, so the rollback fails. Still, nothing has committed.
-                Consumer<Runnable> inStatement =
-                    stop -> {
-                      stop.run();
-                      db.execute("select pg_sleep(60)");
-                    };
-                assertThat(book(context, inStatement)).isInstanceOf(HoldLostException.class);
-              });
+            // The connection is closed, so the rollback fails. Still, nothing has committed.
+            Consumer<Runnable> inStatement =
+                stop -> {
+                  stop.run();
+                  db.execute("select pg_sleep(60)");
+                };
+            assertThat(book(context, inStatement)).isInstanceOf(HoldLostException.class);
+          });
 
       assertThat(db.queryForList("select * from bookings")).isEmpty();
     }

@@ -60,33 +60,31 @@ class JobEndpointIT {
   private static void assertAfterAFailedExport(ApplicationContext context) {
     await()
         .atMost(Duration.ofSeconds(30))
-        .untilAsserted(
-            () -> {
-              List<Map<String, Object>> jobs = jobs(context);
-              assertThat(jobs).hasSize(2);
-              assertThat(jobs.get(0))
-                  .containsEntry("schedule", "on demand")
-                  .containsEntry("lastOutcome", "FAILED")
-                  .doesNotContainKey("nextRun");
-              assertThat(jobs.get(1)).doesNotContainKey("lastOutcome");
-              assertThat(String.valueOf(jobs.get(1).get("nextRun"))).endsWith("-02-29T02:00:00Z");
-            });
+        .untilAsserted(() -> {
+          List<Map<String, Object>> jobs = jobs(context);
+          assertThat(jobs).hasSize(2);
+          assertThat(jobs.get(0))
+              .containsEntry("schedule", "on demand")
+              .containsEntry("lastOutcome", "FAILED")
+              .doesNotContainKey("nextRun");
+          assertThat(jobs.get(1)).doesNotContainKey("lastOutcome");
+          assertThat(String.valueOf(jobs.get(1).get("nextRun"))).endsWith("-02-29T02:00:00Z");
+        });
   }
 
   @Test
   void showsTheNextRunAndTheLastOutcomeAndAnswersInAnOutage() {
     ApplicationContextRunner instance = runner().withBean(Jobs.class);
-    instance.run(
-        first -> {
-          CoordinatedJob export = first.getBean(Coordinator.class).job("export");
-          Contexts.until(() -> export.status().isPresent());
-          export.runNow();
-          assertAfterAFailedExport(first);
-          instance.run(JobEndpointIT::assertAfterAFailedExport);
+    instance.run(first -> {
+      CoordinatedJob export = first.getBean(Coordinator.class).job("export");
+      Contexts.until(() -> export.status().isPresent());
+      export.runNow();
+      assertAfterAFailedExport(first);
+      instance.run(JobEndpointIT::assertAfterAFailedExport);
 
-          cluster.beginOutage();
-          assertThat(jobs(first)).hasSize(2).allMatch(job -> job.containsKey("error"));
-        });
+      cluster.beginOutage();
+      assertThat(jobs(first)).hasSize(2).allMatch(job -> job.containsKey("error"));
+    });
   }
 
   @Test

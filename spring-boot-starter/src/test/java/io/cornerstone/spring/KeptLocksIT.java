@@ -109,12 +109,11 @@ class KeptLocksIT {
             () -> assertThat(lock.<Integer, RuntimeException>call(WAIT, hold -> 7)).isEqualTo(7),
             () -> assertThat(lock.runIfFree(hold -> book())).isTrue(),
             () -> lock.withHoldTimeout(WAIT).run(WAIT, hold -> book()))) {
-      in.writing(
-          () -> {
-            call.run();
-            call.run();
-            assertThat(kind.isTaken()).isTrue();
-          });
+      in.writing(() -> {
+        call.run();
+        call.run();
+        assertThat(kind.isTaken()).isTrue();
+      });
       kind.awaitFree();
     }
     assertThat(cents()).isEqualTo(8);
@@ -202,25 +201,23 @@ class KeptLocksIT {
   @Test
   void aLossAfterTheCommitIsNotThrown() throws Exception {
     List<CoordinatedHold> holds = new ArrayList<>();
-    in.writing(
-        () -> {
-          book();
-          own.lock("late").run(WAIT, holds::add);
-          Transacting.onCommit(() -> APP.lose(holds.get(0)));
-        });
+    in.writing(() -> {
+      book();
+      own.lock("late").run(WAIT, holds::add);
+      Transacting.onCommit(() -> APP.lose(holds.get(0)));
+    });
     assertThat(cents()).isOne();
   }
 
   @Test
   void workThatReleasesItsLockCommits() throws Exception {
-    in.writing(
-        () -> {
-          for (int i = 0; i < 2; i++) {
-            own.lock("early").run(WAIT, CoordinatedHold::close);
-            book();
-            assertThat(APP.isTaken("early")).isFalse();
-          }
-        });
+    in.writing(() -> {
+      for (int i = 0; i < 2; i++) {
+        own.lock("early").run(WAIT, CoordinatedHold::close);
+        book();
+        assertThat(APP.isTaken("early")).isFalse();
+      }
+    });
     assertThat(cents()).isEqualTo(2);
   }
 
@@ -228,32 +225,29 @@ class KeptLocksIT {
   void aHoldTimeoutCoversOnlyTheWork() throws Exception {
     Duration limit = Duration.ofMillis(100);
     CoordinatedHold.Work<RuntimeException> endless = hold -> new CountDownLatch(1).await();
-    in.writing(
-        () -> {
-          assertThatThrownBy(() -> own.lock("slow").withHoldTimeout(limit).run(WAIT, endless))
-              .isInstanceOf(HoldTimeoutException.class);
-          own.lock("slow").run(WAIT, hold -> book());
-          assertThat(APP.isTaken("slow")).isTrue();
-        });
+    in.writing(() -> {
+      assertThatThrownBy(() -> own.lock("slow").withHoldTimeout(limit).run(WAIT, endless))
+          .isInstanceOf(HoldTimeoutException.class);
+      own.lock("slow").run(WAIT, hold -> book());
+      assertThat(APP.isTaken("slow")).isTrue();
+    });
     assertThat(cents()).isOne();
   }
 
   @Test
   void otherHoldsEndWithTheirWork() throws Exception {
-    in.writing(
-        () -> {
-          own.semaphore("other", 1).run(WAIT, hold -> {});
-          own.readWriteLock("read").read().run(WAIT, hold -> {});
-          own.lock("acquired").acquire(WAIT).close();
-          for (Lock lock : List.of(own.lock("view").asLock(), registry().obtain("adapter"))) {
-            lock.lock();
-            lock.lock(); // The adapter looks at its hold through runIfFree.
-            lock.unlock();
-            lock.unlock();
-          }
-          assertThat(List.of("other", "read", "acquired", "view", "adapter"))
-              .noneMatch(APP::isTaken);
-        });
+    in.writing(() -> {
+      own.semaphore("other", 1).run(WAIT, hold -> {});
+      own.readWriteLock("read").read().run(WAIT, hold -> {});
+      own.lock("acquired").acquire(WAIT).close();
+      for (Lock lock : List.of(own.lock("view").asLock(), registry().obtain("adapter"))) {
+        lock.lock();
+        lock.lock(); // The adapter looks at its hold through runIfFree.
+        lock.unlock();
+        lock.unlock();
+      }
+      assertThat(List.of("other", "read", "acquired", "view", "adapter")).noneMatch(APP::isTaken);
+    });
   }
 
   private LockRegistry registry() throws Exception {
@@ -275,28 +269,25 @@ class KeptLocksIT {
 
   @Test
   void aNewTransactionKeepsOnlyItsOwnLocks() throws Exception {
-    in.writing(
-        () -> {
-          own.lock("outer").run(WAIT, hold -> {});
-          in.separate(
-              () -> {
-                own.lock("inner").run(WAIT, hold -> {});
-                own.lock("outer").run(WAIT, hold -> {});
-                assertThat(APP.isTaken("inner")).isTrue();
-              });
-          assertThat(APP.isTaken("inner")).isFalse();
-          assertThat(APP.isTaken("outer")).isTrue();
-        });
+    in.writing(() -> {
+      own.lock("outer").run(WAIT, hold -> {});
+      in.separate(() -> {
+        own.lock("inner").run(WAIT, hold -> {});
+        own.lock("outer").run(WAIT, hold -> {});
+        assertThat(APP.isTaken("inner")).isTrue();
+      });
+      assertThat(APP.isTaken("inner")).isFalse();
+      assertThat(APP.isTaken("outer")).isTrue();
+    });
     assertThat(APP.isTaken("outer")).isFalse();
   }
 
   @Test
   void anAnnotatedMethodStillKeepsItsLockInAReadOnlyTransaction() throws Exception {
-    in.reading(
-        () -> {
-          annotated.locked("report", () -> {});
-          assertThat(APP.isTaken("report")).isTrue();
-        });
+    in.reading(() -> {
+      annotated.locked("report", () -> {});
+      assertThat(APP.isTaken("report")).isTrue();
+    });
     assertThat(APP.isTaken("report")).isFalse();
   }
 
@@ -305,11 +296,10 @@ class KeptLocksIT {
     var lock = own.readWriteLock("rates");
     Lock read = lock.asReadWriteLock().readLock();
     var rival = APP.other().readWriteLock("rates");
-    in.writing(
-        () -> {
-          lock.write().run(WAIT, hold -> read.lock());
-          assertThat(rival.read().runIfFree(hold -> {})).isFalse();
-        });
+    in.writing(() -> {
+      lock.write().run(WAIT, hold -> read.lock());
+      assertThat(rival.read().runIfFree(hold -> {})).isFalse();
+    });
 
     assertThat(rival.read().runIfFree(hold -> {})).isTrue();
     assertThat(rival.write().runIfFree(hold -> {})).isFalse();
@@ -318,19 +308,18 @@ class KeptLocksIT {
 
   @Test
   void aCallThatWouldWaitForItsOwnTransactionNamesIt() throws Exception {
-    in.writing(
-        () -> {
-          own.locks("p", "q").run(WAIT, hold -> {});
-          for (Code code :
-              List.<Code>of(
-                  () -> own.locks("q", "s").run(WAIT, hold -> {}),
-                  () -> own.lock("p").acquire(WAIT).close(),
-                  () -> own.cohortLock("p").run(WAIT, hold -> {}))) {
-            assertThatThrownBy(code::run)
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("the transaction of this thread keeps locks p, q");
-          }
-        });
+    in.writing(() -> {
+      own.locks("p", "q").run(WAIT, hold -> {});
+      for (Code code :
+          List.<Code>of(
+              () -> own.locks("q", "s").run(WAIT, hold -> {}),
+              () -> own.lock("p").acquire(WAIT).close(),
+              () -> own.cohortLock("p").run(WAIT, hold -> {}))) {
+        assertThatThrownBy(code::run)
+            .isInstanceOf(IllegalStateException.class)
+            .hasMessageContaining("the transaction of this thread keeps locks p, q");
+      }
+    });
 
     assertThatThrownBy(() -> own.lock("p").run(WAIT, hold -> own.lock("p").acquire(WAIT).close()))
         .hasMessageNotContaining("transaction");
@@ -356,11 +345,10 @@ class KeptLocksIT {
                 .run("--cornerstone.hold-until-commit=false")) {
       context
           .getBean(Transacting.class)
-          .writing(
-              () -> {
-                context.getBean(Coordinator.class).lock("early").run(WAIT, hold -> {});
-                assertThat(client.kv().get(KeyRange.prefix("early/")).join().kvs()).isEmpty();
-              });
+          .writing(() -> {
+            context.getBean(Coordinator.class).lock("early").run(WAIT, hold -> {});
+            assertThat(client.kv().get(KeyRange.prefix("early/")).join().kvs()).isEmpty();
+          });
     }
   }
 

@@ -56,19 +56,17 @@ class LeaderOnlyIT {
   @Test
   void runsOnOneInstanceAndMovesWhenThatStops(TestNamespace keys) {
     ApplicationContextRunner runner = Contexts.on(keys).withBean(Relay.class);
-    runner.run(
-        first -> {
-          Contexts.until(() -> leads(first.getBean(Relay.class)));
-          runner.run(
-              second -> {
-                assertThat(leads(second.getBean(Relay.class))).isFalse();
-                first.stop();
-                assertThat(leads(first.getBean(Relay.class))).isFalse();
-                Contexts.until(() -> leads(second.getBean(Relay.class)));
-                first.start();
-              });
-          Contexts.until(() -> leads(first.getBean(Relay.class)));
-        });
+    runner.run(first -> {
+      Contexts.until(() -> leads(first.getBean(Relay.class)));
+      runner.run(second -> {
+        assertThat(leads(second.getBean(Relay.class))).isFalse();
+        first.stop();
+        assertThat(leads(first.getBean(Relay.class))).isFalse();
+        Contexts.until(() -> leads(second.getBean(Relay.class)));
+        first.start();
+      });
+      Contexts.until(() -> leads(first.getBean(Relay.class)));
+    });
   }
 
   @Test
@@ -76,26 +74,25 @@ class LeaderOnlyIT {
     Contexts.on(keys)
         .withPropertyValues("cornerstone.close-timeout=60s")
         .withBean(Relay.class)
-        .run(
-            context -> {
-              Relay relay = context.getBean(Relay.class);
-              Contexts.until(() -> leads(relay));
-              CompletableFuture<Void> mayEnd = new CompletableFuture<>();
-              CompletableFuture<Optional<Long>> call =
-                  runElsewhere(
-                      relay,
-                      () -> {
-                        mayEnd.get();
-                        return CurrentHold.get().write(Op.put("last", "word"));
-                      });
-              CompletableFuture<Void> closed =
-                  CompletableFuture.runAsync(context::close, task -> new Thread(task).start());
-              Contexts.until(() -> !leads(relay));
-              mayEnd.complete(null);
-              assertThat(call.get()).isPresent();
-              closed.get();
-              assertThat(client.kv().get(KeyRange.prefix("relay/")).join().kvs()).isEmpty();
-            });
+        .run(context -> {
+          Relay relay = context.getBean(Relay.class);
+          Contexts.until(() -> leads(relay));
+          CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+          CompletableFuture<Optional<Long>> call =
+              runElsewhere(
+                  relay,
+                  () -> {
+                    mayEnd.get();
+                    return CurrentHold.get().write(Op.put("last", "word"));
+                  });
+          CompletableFuture<Void> closed =
+              CompletableFuture.runAsync(context::close, task -> new Thread(task).start());
+          Contexts.until(() -> !leads(relay));
+          mayEnd.complete(null);
+          assertThat(call.get()).isPresent();
+          closed.get();
+          assertThat(client.kv().get(KeyRange.prefix("relay/")).join().kvs()).isEmpty();
+        });
   }
 
   @Test
@@ -103,47 +100,42 @@ class LeaderOnlyIT {
     Contexts.on(keys)
         .withPropertyValues("cornerstone.close-timeout=200ms")
         .withBean(Relay.class)
-        .run(
-            context -> {
-              Relay relay = context.getBean(Relay.class);
-              Contexts.until(() -> leads(relay));
-              CompletableFuture<?> call = runElsewhere(relay, new CompletableFuture<>()::get);
-              context.stop();
-              assertThatThrownBy(() -> call.get(30, TimeUnit.SECONDS))
-                  .hasRootCauseInstanceOf(InterruptedException.class);
-            });
+        .run(context -> {
+          Relay relay = context.getBean(Relay.class);
+          Contexts.until(() -> leads(relay));
+          CompletableFuture<?> call = runElsewhere(relay, new CompletableFuture<>()::get);
+          context.stop();
+          assertThatThrownBy(() -> call.get(30, TimeUnit.SECONDS))
+              .hasRootCauseInstanceOf(InterruptedException.class);
+        });
   }
 
   @Test
   void interruptsACallAfterALossAndLeadsAgain(TestNamespace keys, Client client) {
     Contexts.on(keys)
         .withBean(Relay.class)
-        .run(
-            context -> {
-              Relay relay = context.getBean(Relay.class);
-              Contexts.until(() -> leads(relay));
-              CompletableFuture<?> call = runElsewhere(relay, new CompletableFuture<>()::get);
-              client.kv().delete(KeyRange.prefix("relay/")).join();
-              assertThatThrownBy(() -> call.get(30, TimeUnit.SECONDS))
-                  .cause()
-                  .isInstanceOf(HoldLostException.class)
-                  .satisfies(
-                      lost ->
-                          assertThat(String.valueOf(lost.getCause()))
-                              .doesNotContain("MethodFailure"));
-              Contexts.until(() -> leads(relay));
-            });
+        .run(context -> {
+          Relay relay = context.getBean(Relay.class);
+          Contexts.until(() -> leads(relay));
+          CompletableFuture<?> call = runElsewhere(relay, new CompletableFuture<>()::get);
+          client.kv().delete(KeyRange.prefix("relay/")).join();
+          assertThatThrownBy(() -> call.get(30, TimeUnit.SECONDS))
+              .cause()
+              .isInstanceOf(HoldLostException.class)
+              .satisfies(lost ->
+                  assertThat(String.valueOf(lost.getCause())).doesNotContain("MethodFailure"));
+          Contexts.until(() -> leads(relay));
+        });
   }
 
   @Test
   void campaignsForABeanThatTheStartHasNotSeen(TestNamespace keys) {
     Contexts.on(keys)
-        .run(
-            context -> {
-              Relay relay = context.getAutowireCapableBeanFactory().createBean(Relay.class);
-              Contexts.until(() -> leads(relay));
-              context.stop();
-              assertThat(leads(relay)).isFalse();
-            });
+        .run(context -> {
+          Relay relay = context.getAutowireCapableBeanFactory().createBean(Relay.class);
+          Contexts.until(() -> leads(relay));
+          context.stop();
+          assertThat(leads(relay)).isFalse();
+        });
   }
 }

@@ -55,21 +55,20 @@ class LeaderShutdownIT {
   void theyOutlastAStopAndEndBeforeAnyBeanIsDestroyed(TestNamespace keys) {
     Contexts.on(keys)
         .withBean(Consumer.class)
-        .run(
-            context -> {
-              Consumer consumer = context.getBean(Consumer.class);
-              LeaderTask task = consumer.coordinator.lead("leader", consumer);
-              consumer.coordinator.partitions("parts", 1, consumer);
-              Contexts.until(() -> consumer.calls.size() == 2);
-              context.stop();
-              context.start();
-              assertThat(task.isLeader()).isTrue();
+        .run(context -> {
+          Consumer consumer = context.getBean(Consumer.class);
+          LeaderTask task = consumer.coordinator.lead("leader", consumer);
+          consumer.coordinator.partitions("parts", 1, consumer);
+          Contexts.until(() -> consumer.calls.size() == 2);
+          context.stop();
+          context.start();
+          assertThat(task.isLeader()).isTrue();
 
-              context.close();
+          context.close();
 
-              assertThat(consumer.calls)
-                  .containsExactly("started", "started", "stopped", "stopped", "destroyed");
-            });
+          assertThat(consumer.calls)
+              .containsExactly("started", "started", "stopped", "stopped", "destroyed");
+        });
   }
 
   @Test

@@ -151,19 +151,18 @@ class ListenerControlIT {
       Contexts.on(keys)
           .withPropertyValues("cornerstone.close-timeout=400ms")
           .withBean(Slow.class, () -> slow)
-          .run(
-              context -> {
-                queue.put("\"first\"");
-                assertThat(slow.begun.poll(30, TimeUnit.SECONDS)).isEqualTo("first");
-                context.getBean(QueueListeners.class).pause("slow");
-                queue.put("\"second\"");
-                context.getBean(QueueListeners.class).resume("slow");
+          .run(context -> {
+            queue.put("\"first\"");
+            assertThat(slow.begun.poll(30, TimeUnit.SECONDS)).isEqualTo("first");
+            context.getBean(QueueListeners.class).pause("slow");
+            queue.put("\"second\"");
+            context.getBean(QueueListeners.class).resume("slow");
 
-                assertThat(queue.async().counts().join().taken()).isOne();
-                assertThat(slow.begun).isEmpty();
-                slow.ends.release();
-                assertThat(slow.begun.poll(30, TimeUnit.SECONDS)).isEqualTo("second");
-              });
+            assertThat(queue.async().counts().join().taken()).isOne();
+            assertThat(slow.begun).isEmpty();
+            slow.ends.release();
+            assertThat(slow.begun.poll(30, TimeUnit.SECONDS)).isEqualTo("second");
+          });
 
       CompletableFuture<Integer> deliveries = new CompletableFuture<>();
       queue.startWorker(
@@ -194,19 +193,18 @@ class ListenerControlIT {
       Contexts.on(keys)
           .withClassLoader(restart)
           .withBean(LoaderProbe.class, () -> probe)
-          .run(
-              context -> {
-                Coordinator coordinator = context.getBean(Coordinator.class);
-                CompletableFuture<ClassLoader> ofHandler = new CompletableFuture<>();
-                CoordinatedQueue<String> own = coordinator.queue("own", Codec.UTF8);
-                own.onItem(
-                    1, item -> ofHandler.complete(Thread.currentThread().getContextClassLoader()));
-                own.put("a");
-                coordinator.queue("probes", Codec.UTF8).put("\"a\"");
+          .run(context -> {
+            Coordinator coordinator = context.getBean(Coordinator.class);
+            CompletableFuture<ClassLoader> ofHandler = new CompletableFuture<>();
+            CoordinatedQueue<String> own = coordinator.queue("own", Codec.UTF8);
+            own.onItem(
+                1, item -> ofHandler.complete(Thread.currentThread().getContextClassLoader()));
+            own.put("a");
+            coordinator.queue("probes", Codec.UTF8).put("\"a\"");
 
-                assertThat(probe.seen.get(30, TimeUnit.SECONDS)).isSameAs(restart);
-                assertThat(ofHandler.get(30, TimeUnit.SECONDS)).isSameAs(restart);
-              });
+            assertThat(probe.seen.get(30, TimeUnit.SECONDS)).isSameAs(restart);
+            assertThat(ofHandler.get(30, TimeUnit.SECONDS)).isSameAs(restart);
+          });
     }
   }
 }

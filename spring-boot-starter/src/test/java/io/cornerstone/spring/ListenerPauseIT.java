@@ -88,23 +88,22 @@ class ListenerPauseIT {
   void aResumedListenerTakesNoItemThatItCannotHandle(CapturedOutput log) {
     application("5s")
         .withPropertyValues("limit=200ms")
-        .run(
-            context -> {
-              QueueListeners control = pauseBesideACall(context);
-              queue.put("\"healthy\"");
-              control.resume("q");
+        .run(context -> {
+          QueueListeners control = pauseBesideACall(context);
+          queue.put("\"healthy\"");
+          control.resume("q");
 
-              // This warning comes a second after the timeout, so another timeout has passed too.
-              Contexts.until(() -> log.getAll().contains("is stuck until it returns"));
-              assertThat(queue.async().counts().join()).isEqualTo(new QueueCounts(1, 1, 0, 0));
-              Delivery<String> ofIdleInstance = queue.async().take(Duration.ofSeconds(30)).join();
-              assertThat(ofIdleInstance.deliveries()).isOne();
+          // This warning comes a second after the timeout, so another timeout has passed too.
+          Contexts.until(() -> log.getAll().contains("is stuck until it returns"));
+          assertThat(queue.async().counts().join()).isEqualTo(new QueueCounts(1, 1, 0, 0));
+          Delivery<String> ofIdleInstance = queue.async().take(Duration.ofSeconds(30)).join();
+          assertThat(ofIdleInstance.deliveries()).isOne();
 
-              ends.release(2);
-              queue.put("\"later\"");
-              Contexts.until(() -> calls.contains("later"));
-              assertThat(calls).containsExactly("pause", "later");
-            });
+          ends.release(2);
+          queue.put("\"later\"");
+          Contexts.until(() -> calls.contains("later"));
+          assertThat(calls).containsExactly("pause", "later");
+        });
   }
 
   @ParameterizedTest
@@ -112,58 +111,55 @@ class ListenerPauseIT {
   void aSecondPauseAndTheShutdownWaitForTheCallUpToTheCloseTimeout(
       String steps, CapturedOutput log) {
     application("300ms")
-        .run(
-            context -> {
-              QueueListeners control = pauseBesideACall(context);
-              if (steps.startsWith("resume")) {
-                control.resume("q");
-              }
-              Runnable end = steps.endsWith("stop") ? context::stop : () -> control.pause("q");
+        .run(context -> {
+          QueueListeners control = pauseBesideACall(context);
+          if (steps.startsWith("resume")) {
+            control.resume("q");
+          }
+          Runnable end = steps.endsWith("stop") ? context::stop : () -> control.pause("q");
 
-              long start = System.nanoTime();
-              end.run();
+          long start = System.nanoTime();
+          end.run();
 
-              assertThat(Duration.ofNanos(System.nanoTime() - start))
-                  .isGreaterThanOrEqualTo(Duration.ofMillis(300));
-              assertThat(log).contains("has not ended within");
-              ends.release();
-            });
+          assertThat(Duration.ofNanos(System.nanoTime() - start))
+              .isGreaterThanOrEqualTo(Duration.ofMillis(300));
+          assertThat(log).contains("has not ended within");
+          ends.release();
+        });
   }
 
   @Test
   void aSecondPauseReturnsWhenTheCallHasEndedAndItsItemIsDone() {
     application("60s")
-        .run(
-            context -> {
-              QueueListeners control = pauseBesideACall(context);
-              Thread pausing = new Thread(() -> control.pause("q"));
+        .run(context -> {
+          QueueListeners control = pauseBesideACall(context);
+          Thread pausing = new Thread(() -> control.pause("q"));
 
-              pausing.start();
-              Contexts.until(
-                  () -> pausing.getState() == Thread.State.TIMED_WAITING || !pausing.isAlive());
-              assertThat(pausing.isAlive()).isTrue();
-              ends.release();
+          pausing.start();
+          Contexts.until(
+              () -> pausing.getState() == Thread.State.TIMED_WAITING || !pausing.isAlive());
+          assertThat(pausing.isAlive()).isTrue();
+          ends.release();
 
-              Contexts.until(() -> !pausing.isAlive());
-              assertThat(queue.async().counts().join()).isEqualTo(new QueueCounts(0, 0, 0, 0));
-            });
+          Contexts.until(() -> !pausing.isAlive());
+          assertThat(queue.async().counts().join()).isEqualTo(new QueueCounts(0, 0, 0, 0));
+        });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aPauseFromAListenerOrAnErrorHandlerDoesNotWaitForTheCall(boolean isOfErrorHandler) {
     application("60s")
-        .run(
-            context -> {
-              QueueListeners control = pauseBesideACall(context);
-              control.resume("q");
+        .run(context -> {
+          QueueListeners control = pauseBesideACall(context);
+          control.resume("q");
 
-              other.queue("control", Codec.UTF8).put(String.valueOf(isOfErrorHandler));
+          other.queue("control", Codec.UTF8).put(String.valueOf(isOfErrorHandler));
 
-              Contexts.until(() -> calls.contains("paused"));
-              assertThat(control.isPaused("q")).isTrue();
-              ends.release();
-            });
+          Contexts.until(() -> calls.contains("paused"));
+          assertThat(control.isPaused("q")).isTrue();
+          ends.release();
+        });
   }
 
   /** The interceptor belongs to a call of the queue that it pauses, or of another one. */
@@ -186,25 +182,24 @@ class ListenerPauseIT {
     application("60s")
         .withBean(Idle.class, Idle::new)
         .withBean(WorkInterceptor.class, () -> breaker)
-        .run(
-            context -> {
-              if (name.equals("q")) {
-                listeners.complete(context.getBean(QueueListeners.class));
-                ends.release();
-              } else {
-                pauseBesideACall(context);
-              }
-              CoordinatedQueue<String> intercepted = other.queue(name, Codec.UTF8);
+        .run(context -> {
+          if (name.equals("q")) {
+            listeners.complete(context.getBean(QueueListeners.class));
+            ends.release();
+          } else {
+            pauseBesideACall(context);
+          }
+          CoordinatedQueue<String> intercepted = other.queue(name, Codec.UTF8);
 
-              intercepted.put("\"item\"");
+          intercepted.put("\"item\"");
 
-              Contexts.until(() -> calls.contains("paused"));
-              QueueCounts empty = new QueueCounts(0, 0, 0, 0);
-              Contexts.until(() -> intercepted.async().counts().join().equals(empty));
-              assertThat(listeners.join().isPaused("q")).isTrue();
-              assertThat(calls).containsOnlyOnce("item");
-              ends.release();
-            });
+          Contexts.until(() -> calls.contains("paused"));
+          QueueCounts empty = new QueueCounts(0, 0, 0, 0);
+          Contexts.until(() -> intercepted.async().counts().join().equals(empty));
+          assertThat(listeners.join().isPaused("q")).isTrue();
+          assertThat(calls).containsOnlyOnce("item");
+          ends.release();
+        });
   }
 
   class Idle {
@@ -217,19 +212,18 @@ class ListenerPauseIT {
   @Test
   void aPauseFromAHandlerThatIsNoListenerWaitsForTheCall(CapturedOutput log) {
     application("300ms")
-        .run(
-            context -> {
-              pauseBesideACall(context);
-              CoordinatedQueue<String> plain =
-                  context.getBean(Coordinator.class).queue("plain", Codec.UTF8);
-              plain.onItem(1, item -> pauseAndReport());
+        .run(context -> {
+          pauseBesideACall(context);
+          CoordinatedQueue<String> plain =
+              context.getBean(Coordinator.class).queue("plain", Codec.UTF8);
+          plain.onItem(1, item -> pauseAndReport());
 
-              plain.put("item");
+          plain.put("item");
 
-              Contexts.until(() -> calls.contains("paused"));
-              assertThat(log).contains("has not ended within");
-              ends.release();
-            });
+          Contexts.until(() -> calls.contains("paused"));
+          assertThat(log).contains("has not ended within");
+          ends.release();
+        });
   }
 
   class Twice {
@@ -248,14 +242,13 @@ class ListenerPauseIT {
   void callsThatPauseTheirOwnQueueAgainWaitNeitherForThemselvesNorForEachOther() {
     application("60s")
         .withBean(Twice.class, Twice::new)
-        .run(
-            context -> {
-              listeners.complete(context.getBean(QueueListeners.class));
-              other.queue("twice", Codec.UTF8).put("\"item\"");
-              other.queue("twice", Codec.UTF8).put("\"item\"");
+        .run(context -> {
+          listeners.complete(context.getBean(QueueListeners.class));
+          other.queue("twice", Codec.UTF8).put("\"item\"");
+          other.queue("twice", Codec.UTF8).put("\"item\"");
 
-              Contexts.until(() -> calls.size() == 4);
-              assertThat(calls).containsExactly("item", "item", "returned", "returned");
-            });
+          Contexts.until(() -> calls.size() == 4);
+          assertThat(calls).containsExactly("item", "item", "returned", "returned");
+        });
   }
 }

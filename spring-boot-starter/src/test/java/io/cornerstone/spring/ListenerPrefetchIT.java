@@ -93,33 +93,31 @@ class ListenerPrefetchIT {
   void aListenerTakesAhead(boolean isQueue) throws InterruptedException {
     fill(isQueue);
     application()
-        .run(
-            context -> {
-              Contexts.until(() -> attempts.size() > QUICK && claims.get() > QUICK + 1);
-              gate.complete(null);
-              Contexts.until(() -> attempts.size() == ITEMS);
-              assertThat(attempts).containsOnly(1);
-            });
+        .run(context -> {
+          Contexts.until(() -> attempts.size() > QUICK && claims.get() > QUICK + 1);
+          gate.complete(null);
+          Contexts.until(() -> attempts.size() == ITEMS);
+          assertThat(attempts).containsOnly(1);
+        });
   }
 
   @Test
   void aPauseReturnsWaitingItemsAndAResumeKeepsTheConcurrency() throws InterruptedException {
     fill(true);
     application()
-        .run(
-            context -> {
-              Contexts.until(() -> attempts.size() > QUICK && claims.get() > QUICK + 1);
-              QueueListeners listeners = context.getBean(QueueListeners.class);
-              for (int i = 0; i < 2; i++) {
-                listeners.pause("q"); // It waits for the call until the close timeout.
-                Contexts.until(() -> counts().taken() == 1);
-                listeners.resume("q");
-              }
-              assertThat(attempts).hasSize(QUICK + 1);
+        .run(context -> {
+          Contexts.until(() -> attempts.size() > QUICK && claims.get() > QUICK + 1);
+          QueueListeners listeners = context.getBean(QueueListeners.class);
+          for (int i = 0; i < 2; i++) {
+            listeners.pause("q"); // It waits for the call until the close timeout.
+            Contexts.until(() -> counts().taken() == 1);
+            listeners.resume("q");
+          }
+          assertThat(attempts).hasSize(QUICK + 1);
 
-              gate.complete(null);
-              Contexts.until(() -> counts().equals(new QueueCounts(0, 0, 0, 0)));
-              assertThat(attempts).hasSize(ITEMS).containsOnly(1);
-            });
+          gate.complete(null);
+          Contexts.until(() -> counts().equals(new QueueCounts(0, 0, 0, 0)));
+          assertThat(attempts).hasSize(ITEMS).containsOnly(1);
+        });
   }
 }

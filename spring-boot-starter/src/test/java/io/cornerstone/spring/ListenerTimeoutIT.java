@@ -50,22 +50,21 @@ class ListenerTimeoutIT {
         .withBean(Hanging.class)
         .withBean(
             "forgiving", QueueErrorHandler.class, () -> (item, failure) -> forgiven.add(failure))
-        .run(
-            context -> {
-              Coordinator coordinator = context.getBean(Coordinator.class);
-              CoordinatedQueue<String> mails = coordinator.queue("mails", Codec.UTF8);
-              CoordinatedTimers<String> reminders = coordinator.timers("reminders", Codec.UTF8);
-              mails.put("\"hello\"");
-              reminders.set("order-7", Schedule.at(Instant.now()), "\"call back\"");
-              Contexts.until(() -> mails.deadLetters(1).size() == 1);
-              Contexts.until(() -> reminders.deadLetters("", "", 1).size() == 1);
+        .run(context -> {
+          Coordinator coordinator = context.getBean(Coordinator.class);
+          CoordinatedQueue<String> mails = coordinator.queue("mails", Codec.UTF8);
+          CoordinatedTimers<String> reminders = coordinator.timers("reminders", Codec.UTF8);
+          mails.put("\"hello\"");
+          reminders.set("order-7", Schedule.at(Instant.now()), "\"call back\"");
+          Contexts.until(() -> mails.deadLetters(1).size() == 1);
+          Contexts.until(() -> reminders.deadLetters("", "", 1).size() == 1);
 
-              assertThat(mails.deadLetters(1).get(0).lastFailure().orElseThrow().error())
-                  .contains("not done within 50 ms");
-              assertThat(reminders.get("order-7").orElseThrow().lastFailure().orElseThrow().error())
-                  .contains("not done within 50 ms");
-              assertThat(forgiven).isEmpty();
-            });
+          assertThat(mails.deadLetters(1).get(0).lastFailure().orElseThrow().error())
+              .contains("not done within 50 ms");
+          assertThat(reminders.get("order-7").orElseThrow().lastFailure().orElseThrow().error())
+              .contains("not done within 50 ms");
+          assertThat(forgiven).isEmpty();
+        });
   }
 
   @Test
@@ -73,8 +72,7 @@ class ListenerTimeoutIT {
     Contexts.on(keys)
         .withPropertyValues("limit=0s")
         .withBean(Hanging.class)
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context)).contains("@QueueListener", "is invalid"));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context)).contains("@QueueListener", "is invalid"));
   }
 }

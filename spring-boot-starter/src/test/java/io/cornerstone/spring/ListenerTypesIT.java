@@ -59,15 +59,13 @@ class ListenerTypesIT {
             OfPlaced.class, OfCancelled.class,
             OfDelivery.class, OfCancelled.class,
             OfPlacedList.class, OfCancelledList.class)
-        .forEach(
-            (one, other) ->
-                runner
-                    .withBean(one)
-                    .withBean(other)
-                    .run(
-                        context ->
-                            assertThat(Contexts.analysisOf(context))
-                                .contains(".first", ".second", "Placed", "Cancelled", "orders")));
+        .forEach((one, other) ->
+            runner
+                .withBean(one)
+                .withBean(other)
+                .run(context ->
+                    assertThat(Contexts.analysisOf(context))
+                        .contains(".first", ".second", "Placed", "Cancelled", "orders")));
   }
 
   @Test

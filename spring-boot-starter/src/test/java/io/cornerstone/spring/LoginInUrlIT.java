@@ -60,18 +60,17 @@ class LoginInUrlIT {
   /** Each property that takes a URL, with valid and malformed ones. */
   static Stream<Arguments> urls() {
     return Stream.of("endpoints", "embedded.client-url", "embedded.peer-url", "embedded.join")
-        .flatMap(
-            property ->
-                Stream.of(
-                        "http://root:%s@%s",
-                        "https://root:%s@%s",
-                        "root:%s@%s",
-                        "ftp://root:%s@%s",
-                        "http://root:a %s@%s",
-                        "http://root:a/%s@%s",
-                        "http://root:%s,a@%s",
-                        "http://root:a@%s@%s")
-                    .map(form -> Arguments.of(property, form)));
+        .flatMap(property ->
+            Stream.of(
+                    "http://root:%s@%s",
+                    "https://root:%s@%s",
+                    "root:%s@%s",
+                    "ftp://root:%s@%s",
+                    "http://root:a %s@%s",
+                    "http://root:a/%s@%s",
+                    "http://root:%s,a@%s",
+                    "http://root:a@%s@%s")
+                .map(form -> Arguments.of(property, form)));
   }
 
   @ParameterizedTest
@@ -80,16 +79,15 @@ class LoginInUrlIT {
     for (String needsCluster :
         List.of("cornerstone.await-cluster=50ms", "spring.config.import=cornerstone:config/")) {
       Throwable failure =
-          catchThrowable(
-              () ->
-                  Contexts.application(keys, Empty.class)
-                      .run(
-                          "--cornerstone." + property + "=" + form.formatted(PASSWORD, address),
-                          "--cornerstone.embedded.enabled=" + property.startsWith("embedded"),
-                          "--cornerstone.embedded.voters=1",
-                          "--cornerstone.call-timeout=50ms",
-                          "--" + needsCluster)
-                      .close());
+          catchThrowable(() ->
+              Contexts.application(keys, Empty.class)
+                  .run(
+                      "--cornerstone." + property + "=" + form.formatted(PASSWORD, address),
+                      "--cornerstone.embedded.enabled=" + property.startsWith("embedded"),
+                      "--cornerstone.embedded.voters=1",
+                      "--cornerstone.call-timeout=50ms",
+                      "--" + needsCluster)
+                  .close());
 
       assertThat(failure).hasStackTraceContaining("SetupException");
       for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -141,11 +139,10 @@ class LoginInUrlIT {
         .withUserConfiguration(OwnClient.class)
         .withPropertyValues(
             "cornerstone.endpoints=" + LOGIN + address, "own.endpoint=" + LOGIN + own)
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context))
-                    .contains("[" + own + "]", "[" + address + "]")
-                    .doesNotContain(PASSWORD));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context))
+                .contains("[" + own + "]", "[" + address + "]")
+                .doesNotContain(PASSWORD));
 
     assertThat(log.getAll()).doesNotContain(PASSWORD);
   }

@@ -35,13 +35,12 @@ class MetersIT {
         .config()
         .commonTags("shop", "north")
         .meterFilter(MeterFilter.denyNameStartsWith("etcd.client.call.attempts"));
-    runner.run(
-        context -> {
-          context.getBean("cornerstoneMeters", MeterBinder.class).bindTo(registry);
-          context.getBean(Client.class).kv().withTimeout(Duration.ofSeconds(30)).get("a").join();
-          context.getBean(Coordinator.class).lock("a").run(Duration.ofSeconds(30), hold -> {});
-          Contexts.until(() -> exported.find("etcd.recipes.holds").timer() != null);
-        });
+    runner.run(context -> {
+      context.getBean("cornerstoneMeters", MeterBinder.class).bindTo(registry);
+      context.getBean(Client.class).kv().withTimeout(Duration.ofSeconds(30)).get("a").join();
+      context.getBean(Coordinator.class).lock("a").run(Duration.ofSeconds(30), hold -> {});
+      Contexts.until(() -> exported.find("etcd.recipes.holds").timer() != null);
+    });
     assertThat(exported.getMeters().stream().map(Meter::getId))
         .allMatch(id -> "north".equals(id.getTag("shop")))
         .extracting(Meter.Id::getName)
@@ -53,29 +52,28 @@ class MetersIT {
   @Test
   void countsWhatBeganBeforeTheRegistryWasBound() {
     MeterRegistry registry = new SimpleMeterRegistry();
-    runner.run(
-        context -> {
-          CountDownLatch owned = new CountDownLatch(2);
-          var partitions =
-              context
-                  .getBean(Coordinator.class)
-                  .partitions(
-                      "tenants",
-                      2,
-                      (partition, hold) -> {
-                        owned.countDown();
-                        new CountDownLatch(1).await();
-                      });
-          Contexts.until(() -> owned.getCount() == 0);
+    runner.run(context -> {
+      CountDownLatch owned = new CountDownLatch(2);
+      var partitions =
+          context
+              .getBean(Coordinator.class)
+              .partitions(
+                  "tenants",
+                  2,
+                  (partition, hold) -> {
+                    owned.countDown();
+                    new CountDownLatch(1).await();
+                  });
+      Contexts.until(() -> owned.getCount() == 0);
 
-          context.getBean("cornerstoneMeters", MeterBinder.class).bindTo(registry);
+      context.getBean("cornerstoneMeters", MeterBinder.class).bindTo(registry);
 
-          Contexts.until(() -> gauge(registry, "etcd.recipes.partitions.owned") == 2);
-          assertThat(gauge(registry, "etcd.client.leases")).isEqualTo(1);
-          Contexts.until(() -> gauge(registry, "etcd.client.watchers") > 0);
-          partitions.close();
-          Contexts.until(() -> gauge(registry, "etcd.recipes.partitions.owned") == 0);
-        });
+      Contexts.until(() -> gauge(registry, "etcd.recipes.partitions.owned") == 2);
+      assertThat(gauge(registry, "etcd.client.leases")).isEqualTo(1);
+      Contexts.until(() -> gauge(registry, "etcd.client.watchers") > 0);
+      partitions.close();
+      Contexts.until(() -> gauge(registry, "etcd.recipes.partitions.owned") == 0);
+    });
   }
 
   @Test
@@ -84,27 +82,24 @@ class MetersIT {
     try (TestNamespace keys = TestNamespace.open();
         Client other = keys.newClient()) {
       Contexts.on(keys)
-          .run(
-              context -> {
-                Coordinator coordinator = context.getBean(Coordinator.class);
-                Duration wait = Duration.ofSeconds(30);
-                try (Coordinator rival = Coordinator.of(other)) {
-                  rival
-                      .lead("scheduler", hold -> new CountDownLatch(1).await())
-                      .awaitLeadership(wait);
-                  coordinator.lead("scheduler", hold -> new CountDownLatch(1).await());
-                  try (CoordinatedHold unused = coordinator.lock("report").acquire(wait)) {
-                    context.getBean("cornerstoneMeters", MeterBinder.class).bindTo(registry);
+          .run(context -> {
+            Coordinator coordinator = context.getBean(Coordinator.class);
+            Duration wait = Duration.ofSeconds(30);
+            try (Coordinator rival = Coordinator.of(other)) {
+              rival.lead("scheduler", hold -> new CountDownLatch(1).await()).awaitLeadership(wait);
+              coordinator.lead("scheduler", hold -> new CountDownLatch(1).await());
+              try (CoordinatedHold unused = coordinator.lock("report").acquire(wait)) {
+                context.getBean("cornerstoneMeters", MeterBinder.class).bindTo(registry);
 
-                    Contexts.until(() -> gauge(registry, "etcd.recipes.held.oldest.age") > 0);
-                    assertThat(gauge(registry, "etcd.recipes.held")).isOne();
-                    Contexts.until(() -> registry.find("etcd.recipes.leading").gauge() != null);
-                    assertThat(gauge(registry, "etcd.recipes.leading")).isZero();
-                  }
-                }
-                Contexts.until(() -> gauge(registry, "etcd.recipes.leading") == 1);
-                assertThat(gauge(registry, "etcd.recipes.held")).isZero();
-              });
+                Contexts.until(() -> gauge(registry, "etcd.recipes.held.oldest.age") > 0);
+                assertThat(gauge(registry, "etcd.recipes.held")).isOne();
+                Contexts.until(() -> registry.find("etcd.recipes.leading").gauge() != null);
+                assertThat(gauge(registry, "etcd.recipes.leading")).isZero();
+              }
+            }
+            Contexts.until(() -> gauge(registry, "etcd.recipes.leading") == 1);
+            assertThat(gauge(registry, "etcd.recipes.held")).isZero();
+          });
     }
   }
 

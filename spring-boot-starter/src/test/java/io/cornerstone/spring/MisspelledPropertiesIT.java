@@ -118,11 +118,10 @@ class MisspelledPropertiesIT {
   @Test
   void refusesBeforeABeanGetsTheClient() {
     withVariables(ours.withBean("early", EarlyUser.class), "CORNERSTONE_KEY_PREFX=a/")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasMessageContainingAll("'early'", "CORNERSTONE_KEY_PREFX"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContainingAll("'early'", "CORNERSTONE_KEY_PREFX"));
   }
 
   @Test

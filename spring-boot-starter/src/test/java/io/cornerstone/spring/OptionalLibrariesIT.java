@@ -129,12 +129,11 @@ class OptionalLibrariesIT {
 
   @Test
   void explainsAnEmbeddedMemberWithoutTheServer() {
-    assertThatThrownBy(
-            () ->
-                beansWith(
-                    Library.NONE.jars,
-                    "--spring.main.banner-mode=off",
-                    "--cornerstone.embedded.enabled=true"))
+    assertThatThrownBy(() ->
+            beansWith(
+                Library.NONE.jars,
+                "--spring.main.banner-mode=off",
+                "--cornerstone.embedded.enabled=true"))
         .rootCause()
         .hasMessageContaining("the server is not on the class path");
   }

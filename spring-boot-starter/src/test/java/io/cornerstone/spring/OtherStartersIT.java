@@ -46,16 +46,13 @@ class OtherStartersIT {
   @Test
   void leavesDiscoveryToTheOtherOne() {
     beside(OtherStarters.Discovering.class, OtherStarters.Registering.class)
-        .run(
-            context -> {
-              assertThat(context)
-                  .getBeanNames(Registration.class)
-                  .containsOnly("otherRegistration");
-              assertThat(context)
-                  .getBeanNames(DiscoveryClient.class)
-                  .containsOnly("otherDiscoveryClient");
-              assertThat(context).doesNotHaveBean(ReactiveDiscoveryClient.class);
-            });
+        .run(context -> {
+          assertThat(context).getBeanNames(Registration.class).containsOnly("otherRegistration");
+          assertThat(context)
+              .getBeanNames(DiscoveryClient.class)
+              .containsOnly("otherDiscoveryClient");
+          assertThat(context).doesNotHaveBean(ReactiveDiscoveryClient.class);
+        });
     beside(OtherStarters.Discovering.class)
         .run(context -> assertThat(context).doesNotHaveBean(Registration.class));
     assertThat(cluster.under("services/")).isEmpty();
@@ -65,27 +62,23 @@ class OtherStartersIT {
   void registersInBothIfAskedTo() {
     beside(OtherStarters.Discovering.class, OtherStarters.Registering.class)
         .withPropertyValues("cornerstone.discovery.enabled=true")
-        .run(
-            context -> {
-              assertThat(context).hasSingleBean(Registration.class);
-              assertThat(context).hasSingleBean(ServiceRegistry.class);
-              DiscoveryClient own =
-                  context.getBean("cornerstoneDiscoveryClient", DiscoveryClient.class);
-              eventually(() -> own.getInstances("shop").size() == 1);
-            });
+        .run(context -> {
+          assertThat(context).hasSingleBean(Registration.class);
+          assertThat(context).hasSingleBean(ServiceRegistry.class);
+          DiscoveryClient own =
+              context.getBean("cornerstoneDiscoveryClient", DiscoveryClient.class);
+          eventually(() -> own.getInstances("shop").size() == 1);
+        });
   }
 
   @Test
   void leavesLeadersStoresAndLocksToOthers() {
     beside(OtherStarters.Integrating.class)
-        .run(
-            context -> {
-              assertThat(context).doesNotHaveBean("cornerstoneLeaderInitiator");
-              assertThat(context).getBeanNames(MetadataStore.class).containsOnly("otherStore");
-              assertThat(context)
-                  .getBeanNames(LockProvider.class)
-                  .containsOnly("otherLockProvider");
-            });
+        .run(context -> {
+          assertThat(context).doesNotHaveBean("cornerstoneLeaderInitiator");
+          assertThat(context).getBeanNames(MetadataStore.class).containsOnly("otherStore");
+          assertThat(context).getBeanNames(LockProvider.class).containsOnly("otherLockProvider");
+        });
     beside(OtherStarters.Integrating.class)
         .withPropertyValues("cornerstone.integration.leader.enabled=true")
         .run(context -> assertThat(context).hasBean("cornerstoneLeaderInitiator"));
@@ -102,11 +95,10 @@ class OtherStartersIT {
                     new URLClassLoader(
                         new URL[] {jar.toUri().toURL()}, getClass().getClassLoader())));
 
-    runner.run(
-        context ->
-            assertThat(context)
-                .doesNotHaveBean(MetadataStore.class)
-                .doesNotHaveBean(LockRegistry.class));
+    runner.run(context ->
+        assertThat(context)
+            .doesNotHaveBean(MetadataStore.class)
+            .doesNotHaveBean(LockRegistry.class));
     runner
         .withPropertyValues("cornerstone.integration.metadata.enabled=true")
         .run(context -> assertThat(context).hasSingleBean(MetadataStore.class));

@@ -62,10 +62,9 @@ class OwnClientIT {
     for (String prefix : List.of("", "other/")) {
       prefixed
           .withBean(Client.class, clientOf(theirs, prefix))
-          .run(
-              context ->
-                  assertThat(Contexts.analysisOf(context))
-                      .contains("cornerstone.key-prefix", "shop/", "withKeyPrefix", REMEDY));
+          .run(context ->
+              assertThat(Contexts.analysisOf(context))
+                  .contains("cornerstone.key-prefix", "shop/", "withKeyPrefix", REMEDY));
     }
   }
 
@@ -73,13 +72,11 @@ class OwnClientIT {
   void aLazyClientOfAnotherClusterNeverGetsACoordinator() {
     configured
         .withBean("lazy", Client.class, clientOf(theirs, ""), bean -> bean.setLazyInit(true))
-        .run(
-            context -> {
-              for (int attempt = 0; attempt < 2; attempt++) {
-                assertThatThrownBy(() -> endpointsOf(context))
-                    .hasMessageContainingAll(ours, theirs);
-              }
-            });
+        .run(context -> {
+          for (int attempt = 0; attempt < 2; attempt++) {
+            assertThatThrownBy(() -> endpointsOf(context)).hasMessageContainingAll(ours, theirs);
+          }
+        });
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -112,10 +109,9 @@ class OwnClientIT {
   }
 
   private static void assertStarts(ApplicationContextRunner runner) {
-    runner.run(
-        context ->
-            assertThat(context.getBean(Coordinator.class).client())
-                .isSameAs(context.getBean(Client.class)));
+    runner.run(context ->
+        assertThat(context.getBean(Coordinator.class).client())
+            .isSameAs(context.getBean(Client.class)));
   }
 
   @Test
@@ -145,9 +141,8 @@ class OwnClientIT {
       assertStarts(Contexts.on(keys).withBean(Client.class, keys::newClient));
       Contexts.on(keys)
           .withBean(Client.class, other::newClient)
-          .run(
-              context ->
-                  assertThat(Contexts.analysisOf(context)).contains(keys.prefix(), other.prefix()));
+          .run(context ->
+              assertThat(Contexts.analysisOf(context)).contains(keys.prefix(), other.prefix()));
     }
   }
 
@@ -167,15 +162,12 @@ class OwnClientIT {
 
   @Test
   void theClientOfAParentContextIsLeftToThatContext() {
-    configured.run(
-        parent ->
-            prefixed
-                .withParent(parent)
-                .run(
-                    child -> {
-                      assertThat(child).hasNotFailed();
-                      assertThat(parent.getBeanFactory().containsSingleton("cornerstoneClient"))
-                          .isFalse();
-                    }));
+    configured.run(parent ->
+        prefixed
+            .withParent(parent)
+            .run(child -> {
+              assertThat(child).hasNotFailed();
+              assertThat(parent.getBeanFactory().containsSingleton("cornerstoneClient")).isFalse();
+            }));
   }
 }

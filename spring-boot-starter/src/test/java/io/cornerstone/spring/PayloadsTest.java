@@ -156,18 +156,15 @@ class PayloadsTest {
   private static <T> void assertEachReadsEach(Class<T> type, T value, Function<T, ?> compared) {
     SoftAssertions all = new SoftAssertions();
     Map<String, Codec<T>> codecs = codecs(type);
-    codecs.forEach(
-        (writerName, writer) ->
-            codecs.forEach(
-                (readerName, reader) -> {
-                  Bytes json = writer.encode(value);
-                  all.assertThatCode(
-                          () ->
-                              assertThat((Object) compared.apply(reader.decode(json)))
-                                  .isEqualTo(compared.apply(value)))
-                      .as("%s reads %s", readerName, writerName)
-                      .doesNotThrowAnyException();
-                }));
+    codecs.forEach((writerName, writer) ->
+        codecs.forEach((readerName, reader) -> {
+          Bytes json = writer.encode(value);
+          all.assertThatCode(() ->
+                  assertThat((Object) compared.apply(reader.decode(json)))
+                      .isEqualTo(compared.apply(value)))
+              .as("%s reads %s", readerName, writerName)
+              .doesNotThrowAnyException();
+        }));
     all.assertAll();
   }
 

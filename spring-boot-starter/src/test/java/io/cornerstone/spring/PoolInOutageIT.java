@@ -74,20 +74,19 @@ class PoolInOutageIT {
           .withBean(JdbcTemplate.class, () -> db)
           .withBean(DataSourceTransactionManager.class, pool)
           .withBean(Orders.class)
-          .run(
-              context -> {
-                Orders orders = context.getBean(Orders.class);
-                orders.accept(0);
-                Contexts.until(() -> orders.shipped().contains(0));
+          .run(context -> {
+            Orders orders = context.getBean(Orders.class);
+            orders.accept(0);
+            Contexts.until(() -> orders.shipped().contains(0));
 
-                cluster.beginOutage();
-                order(orders, db, pool);
-                cluster.endOutage();
+            cluster.beginOutage();
+            order(orders, db, pool);
+            cluster.endOutage();
 
-                List<Integer> committed = db.queryForList("select * from orders", Integer.class);
-                assertThat(committed).hasSize(ORDERS + 1);
-                Contexts.until(() -> orders.shipped().containsAll(committed));
-              });
+            List<Integer> committed = db.queryForList("select * from orders", Integer.class);
+            assertThat(committed).hasSize(ORDERS + 1);
+            Contexts.until(() -> orders.shipped().containsAll(committed));
+          });
     }
   }
 

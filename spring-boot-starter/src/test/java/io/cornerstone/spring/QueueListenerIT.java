@@ -71,51 +71,46 @@ class QueueListenerIT {
   @Test
   void readsAGenericPayloadAndGoesOnAfterABrokenOne(TestNamespace keys) {
     mailer(keys)
-        .run(
-            context -> {
-              CoordinatedQueue<String> texts =
-                  context.getBean(Coordinator.class).queue("mails", Codec.UTF8);
-              texts.put("not JSON");
-              texts.put("[{\"to\": \"anna\", \"size\": 3}]");
-              assertThat(context.getBean(Mailer.class).next())
-                  .isEqualTo(List.of(new Mail("anna", 3)));
-            });
+        .run(context -> {
+          CoordinatedQueue<String> texts =
+              context.getBean(Coordinator.class).queue("mails", Codec.UTF8);
+          texts.put("not JSON");
+          texts.put("[{\"to\": \"anna\", \"size\": 3}]");
+          assertThat(context.getBean(Mailer.class).next()).isEqualTo(List.of(new Mail("anna", 3)));
+        });
   }
 
   @Test
   void deliversAgainAfterAFailureUntilTheItemIsADeadLetter(TestNamespace keys) {
     mailer(keys)
-        .run(
-            context -> {
-              CoordinatedQueue<Mail> flaky = queue(context, "flaky");
-              flaky.put(new Mail("anna", 1));
-              assertThat(context.getBean(Mailer.class).next()).isEqualTo("anna1");
-              assertThat(context.getBean(Mailer.class).next()).isEqualTo("anna2");
-              Contexts.until(() -> flaky.deadLetters(1).size() == 1);
-            });
+        .run(context -> {
+          CoordinatedQueue<Mail> flaky = queue(context, "flaky");
+          flaky.put(new Mail("anna", 1));
+          assertThat(context.getBean(Mailer.class).next()).isEqualTo("anna1");
+          assertThat(context.getBean(Mailer.class).next()).isEqualTo("anna2");
+          Contexts.until(() -> flaky.deadLetters(1).size() == 1);
+        });
   }
 
   @Test
   void finishesItsItemBeforeTheServerDrainsAndListensAgainAfterARestart(TestNamespace keys) {
     mailer(keys)
-        .run(
-            context -> {
-              Mailer mailer = context.getBean(Mailer.class);
-              SmartLifecycle work =
-                  context.getBean("cornerstoneAnnotatedWork", SmartLifecycle.class);
-              assertThat(work.getPhase())
-                  .isGreaterThan(SmartLifecycle.DEFAULT_PHASE - 1024)
-                  .isLessThan(Phases.REGISTRATION);
-              queue(context, "slow").put(new Mail("anna", 1));
-              assertThat(mailer.next()).isEqualTo(new Mail("anna", 1));
-              CompletableFuture<Void> stopped = new CompletableFuture<>();
-              work.stop(() -> stopped.complete(null));
-              queue(context, "slow").put(new Mail("ben", 2));
-              assertThat(stopped).isNotDone();
-              mailer.finish();
-              stopped.get();
-              context.start();
-              assertThat(mailer.next()).isEqualTo(new Mail("ben", 2));
-            });
+        .run(context -> {
+          Mailer mailer = context.getBean(Mailer.class);
+          SmartLifecycle work = context.getBean("cornerstoneAnnotatedWork", SmartLifecycle.class);
+          assertThat(work.getPhase())
+              .isGreaterThan(SmartLifecycle.DEFAULT_PHASE - 1024)
+              .isLessThan(Phases.REGISTRATION);
+          queue(context, "slow").put(new Mail("anna", 1));
+          assertThat(mailer.next()).isEqualTo(new Mail("anna", 1));
+          CompletableFuture<Void> stopped = new CompletableFuture<>();
+          work.stop(() -> stopped.complete(null));
+          queue(context, "slow").put(new Mail("ben", 2));
+          assertThat(stopped).isNotDone();
+          mailer.finish();
+          stopped.get();
+          context.start();
+          assertThat(mailer.next()).isEqualTo(new Mail("ben", 2));
+        });
   }
 }

@@ -160,12 +160,11 @@ class RefreshedWorkIT {
 
   private void change(ConfigurableApplicationContext context, String name, String value) {
     AtomicBoolean isApplied = new AtomicBoolean();
-    context.addApplicationListener(
-        event -> {
-          if (event instanceof RefreshScopeRefreshedEvent) {
-            isApplied.set(true);
-          }
-        });
+    context.addApplicationListener(event -> {
+      if (event instanceof RefreshScopeRefreshedEvent) {
+        isApplied.set(true);
+      }
+    });
     client.kv().put("config/" + name, value).join();
     until(isApplied::get);
   }

@@ -72,15 +72,14 @@ class RefusedInTransactionIT {
   private static <T> void runIn(BlockingQueue<Step<T>> work, Code start, Step<T> step)
       throws Exception {
     CompletableFuture<Boolean> end = new CompletableFuture<>();
-    work.add(
-        argument -> {
-          try {
-            step.run(argument);
-            end.complete(true);
-          } catch (Throwable e) {
-            end.completeExceptionally(e);
-          }
-        });
+    work.add(argument -> {
+      try {
+        step.run(argument);
+        end.complete(true);
+      } catch (Throwable e) {
+        end.completeExceptionally(e);
+      }
+    });
     start.run();
     assertThat(end.get(30, TimeUnit.SECONDS)).isTrue();
   }
@@ -88,11 +87,10 @@ class RefusedInTransactionIT {
   @Test
   void onceRefusesWorkThatIsNotDoneYet() throws Exception {
     String remedy = "the transaction belongs inside the work";
-    in.eachOpenTransaction(
-        () -> {
-          assertRefused(() -> own.once("seed", hold -> {}), remedy);
-          assertRefused(() -> own.once("seed", WAIT, hold -> {}), remedy);
-        });
+    in.eachOpenTransaction(() -> {
+      assertRefused(() -> own.once("seed", hold -> {}), remedy);
+      assertRefused(() -> own.once("seed", WAIT, hold -> {}), remedy);
+    });
 
     assertThat(own.once("seed", hold -> in.writing(() -> {}))).isTrue();
     in.eachOpenTransaction(() -> assertThat(own.once("seed", hold -> {})).isFalse());
@@ -108,13 +106,11 @@ class RefusedInTransactionIT {
     queue.put("a");
     queue.put("b");
     for (Delivery<String> item : List.of(queue.take(), queue.poll(WAIT).orElseThrow())) {
-      in.eachOpenTransaction(
-          () -> {
-            assertRefused(() -> item.ack().join(), "after the transaction");
-            assertRefused(() -> item.ack(Op.put("k", "v")).join(), "after the transaction");
-            assertRefused(
-                () -> queue.async().ackAll(List.of(item)).join(), "after the transaction");
-          });
+      in.eachOpenTransaction(() -> {
+        assertRefused(() -> item.ack().join(), "after the transaction");
+        assertRefused(() -> item.ack(Op.put("k", "v")).join(), "after the transaction");
+        assertRefused(() -> queue.async().ackAll(List.of(item)).join(), "after the transaction");
+      });
       assertThat(item.isHeld()).isTrue();
       item.ack().join();
     }
@@ -122,11 +118,10 @@ class RefusedInTransactionIT {
 
   @Test
   void acknowledgesWhereNoTransactionIsOpen() throws Exception {
-    in.eachPlaceWithoutOpenTransaction(
-        () -> {
-          queue.put("a");
-          queue.take().ack().join();
-        });
+    in.eachPlaceWithoutOpenTransaction(() -> {
+      queue.put("a");
+      queue.take().ack().join();
+    });
     assertThat(queue.counts().waiting()).isZero();
   }
 
@@ -144,11 +139,10 @@ class RefusedInTransactionIT {
         };
 
     new TransactionTemplate(manager)
-        .executeWithoutResult(
-            status -> {
-              assertRefused(finish, "after the transaction");
-              Transacting.onCommit(finish);
-            });
+        .executeWithoutResult(status -> {
+          assertRefused(finish, "after the transaction");
+          Transacting.onCommit(finish);
+        });
 
     assertThat(item.isHeld()).isFalse();
   }
@@ -156,11 +150,10 @@ class RefusedInTransactionIT {
   @Test
   void givesAnItemBackInATransaction() throws Exception {
     queue.put("a");
-    in.writing(
-        () -> {
-          queue.take().nack().join();
-          queue.take().postpone(Duration.ZERO).join();
-        });
+    in.writing(() -> {
+      queue.take().nack().join();
+      queue.take().postpone(Duration.ZERO).join();
+    });
     try (Delivery<String> item = queue.take()) {
       assertThat(item.deliveries()).isEqualTo(2);
     }

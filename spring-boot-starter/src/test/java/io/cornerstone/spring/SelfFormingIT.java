@@ -54,25 +54,23 @@ class SelfFormingIT {
     ApplicationContextRunner joining =
         alone.withPropertyValues("cornerstone.embedded.join=127.0.0.1:" + Ports.free());
     (joins ? joining : alone)
-        .run(
-            context -> {
-              AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
-              AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
-              Contexts.until(() -> readiness(context) == ReadinessState.ACCEPTING_TRAFFIC);
-              Client client = context.getBean(Client.class);
-              client.kv().put("color", "blue").join();
-              client.kv().compact(client.kv().put("color", "red").join().revision()).join();
-              assertThat(liveness(context)).isEqualTo(LivenessState.CORRECT);
+        .run(context -> {
+          AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+          AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
+          Contexts.until(() -> readiness(context) == ReadinessState.ACCEPTING_TRAFFIC);
+          Client client = context.getBean(Client.class);
+          client.kv().put("color", "blue").join();
+          client.kv().compact(client.kv().put("color", "red").join().revision()).join();
+          assertThat(liveness(context)).isEqualTo(LivenessState.CORRECT);
 
-              FileSystemUtils.deleteRecursively(temporary);
+          FileSystemUtils.deleteRecursively(temporary);
 
-              Contexts.until(
-                  () -> {
-                    var unused = client.maintenance().defragment("local");
-                    return liveness(context) == LivenessState.BROKEN;
-                  });
-              assertThat(readiness(context)).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
-            });
+          Contexts.until(() -> {
+            var unused = client.maintenance().defragment("local");
+            return liveness(context) == LivenessState.BROKEN;
+          });
+          assertThat(readiness(context)).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+        });
   }
 
   @Test
@@ -95,32 +93,26 @@ class SelfFormingIT {
                 "cornerstone.embedded.zone=east",
                 "cornerstone.embedded.accepted-secret=the next secret 0123456789",
                 "cornerstone.embedded.secret=only-for-this-test");
-    runner.run(
-        first -> {
-          AvailabilityChangeEvent.publish(first, ReadinessState.ACCEPTING_TRAFFIC);
-          AvailabilityChangeEvent.publish(first, LivenessState.CORRECT);
-          assertThat(readiness(first)).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
-          assertThat(liveness(first)).as("without a cluster").isEqualTo(LivenessState.CORRECT);
-          MeterRegistry meters = new SimpleMeterRegistry();
-          first.getBeansOfType(MeterBinder.class).values().forEach(one -> one.bindTo(meters));
-          assertThat(tolerance(meters))
-              .isEqualTo(Map.of("voters", -1.0, "hosts", -1.0, "zones", -1.0));
-          // Another value makes it another member of this JVM.
-          runner
-              .withPropertyValues("cornerstone.embedded.history-kept=6m")
-              .run(
-                  second -> {
-                    Contexts.until(() -> readiness(first) == ReadinessState.ACCEPTING_TRAFFIC);
-                    Contexts.until(
-                        () ->
-                            tolerance(meters)
-                                .equals(Map.of("voters", 0.0, "hosts", 0.0, "zones", 0.0)));
-                    first.getBean(Client.class).kv().put("color", "blue").join();
-                    assertThat(second.getBean(Client.class).kv().get("color").join().kvs())
-                        .hasSize(1);
-                    first.getBean(Coordinator.class).close(); // While it has a majority.
-                  });
-        });
+    runner.run(first -> {
+      AvailabilityChangeEvent.publish(first, ReadinessState.ACCEPTING_TRAFFIC);
+      AvailabilityChangeEvent.publish(first, LivenessState.CORRECT);
+      assertThat(readiness(first)).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+      assertThat(liveness(first)).as("without a cluster").isEqualTo(LivenessState.CORRECT);
+      MeterRegistry meters = new SimpleMeterRegistry();
+      first.getBeansOfType(MeterBinder.class).values().forEach(one -> one.bindTo(meters));
+      assertThat(tolerance(meters)).isEqualTo(Map.of("voters", -1.0, "hosts", -1.0, "zones", -1.0));
+      // Another value makes it another member of this JVM.
+      runner
+          .withPropertyValues("cornerstone.embedded.history-kept=6m")
+          .run(second -> {
+            Contexts.until(() -> readiness(first) == ReadinessState.ACCEPTING_TRAFFIC);
+            Contexts.until(
+                () -> tolerance(meters).equals(Map.of("voters", 0.0, "hosts", 0.0, "zones", 0.0)));
+            first.getBean(Client.class).kv().put("color", "blue").join();
+            assertThat(second.getBean(Client.class).kv().get("color").join().kvs()).hasSize(1);
+            first.getBean(Coordinator.class).close(); // While it has a majority.
+          });
+    });
   }
 
   @ParameterizedTest
@@ -141,11 +133,10 @@ class SelfFormingIT {
             "cornerstone.embedded.enabled=true",
             "cornerstone.embedded.join=127.0.0.1:" + Ports.free(),
             "cornerstone.embedded." + setting)
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context))
-                    .contains(name + " is invalid")
-                    .doesNotContain("hush"));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context))
+                .contains(name + " is invalid")
+                .doesNotContain("hush"));
   }
 
   @ParameterizedTest
@@ -161,10 +152,9 @@ class SelfFormingIT {
             Stream.of(settings.split(" "))
                 .map(one -> "cornerstone.embedded." + one.replace("DIR", directory.toString()))
                 .toArray(String[]::new))
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context))
-                    .contains("cornerstone.embedded." + missing)
-                    .doesNotContain("JoinConfig", "StorageConfig"));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context))
+                .contains("cornerstone.embedded." + missing)
+                .doesNotContain("JoinConfig", "StorageConfig"));
   }
 }

@@ -49,13 +49,12 @@ class SslBundleIT {
           TestClusterConfig.DEFAULT
               .withTls()
               .withAccessControl()
-              .withServer(
-                  server ->
-                      server.withClientTls(
-                          server
-                              .clientTls()
-                              .withTrustedCa(TestCertificates.trustedCa())
-                              .withRequiredCertificate(true)))
+              .withServer(server ->
+                  server.withClientTls(
+                      server
+                          .clientTls()
+                          .withTrustedCa(TestCertificates.trustedCa())
+                          .withRequiredCertificate(true)))
               .withClient(client -> client.withTls(TestCertificates.client("root"))));
 
   private static String[] settings(TestCluster cluster, Path trusted) {
@@ -81,18 +80,16 @@ class SslBundleIT {
             Stream.of(settings(cluster, TestCertificates.trustedCa()))
                 .map(line -> line.replace("pem.etcd", "pem.renewed"))
                 .toArray(String[]::new))
-        .run(
-            context -> {
-              Client client = context.getBean(Coordinator.class).client();
-              Contexts.until(
-                  () -> client.diagnose().join().endpoints().get(0).lastFailure().isPresent());
-              assertThat(context.getBean(Coordinator.class).sessions().current()).isEmpty();
+        .run(context -> {
+          Client client = context.getBean(Coordinator.class).client();
+          Contexts.until(
+              () -> client.diagnose().join().endpoints().get(0).lastFailure().isPresent());
+          assertThat(context.getBean(Coordinator.class).sessions().current()).isEmpty();
 
-              DefaultSslBundleRegistry bundles = context.getBean(DefaultSslBundleRegistry.class);
-              bundles.updateBundle("etcd", bundles.getBundle("renewed"));
-              Contexts.until(
-                  () -> context.getBean(Coordinator.class).sessions().current().isPresent());
-            });
+          DefaultSslBundleRegistry bundles = context.getBean(DefaultSslBundleRegistry.class);
+          bundles.updateBundle("etcd", bundles.getBundle("renewed"));
+          Contexts.until(() -> context.getBean(Coordinator.class).sessions().current().isPresent());
+        });
   }
 
   /** Boot watches the files, and the client asks for the bundle in each handshake. */
@@ -119,17 +116,16 @@ class SslBundleIT {
             "spring.ssl.bundle.pem.etcd.keystore.private-key=file:" + key,
             "spring.ssl.bundle.pem.etcd.reload-on-update=true",
             "spring.ssl.bundle.watch.file.quiet-period=200ms")
-        .run(
-            context -> {
-              Coordinator coordinator = context.getBean(Coordinator.class);
-              Contexts.until(() -> lastFailure(coordinator).contains("own certificate expired"));
-              assertThat(coordinator.sessions().current()).isEmpty();
+        .run(context -> {
+          Coordinator coordinator = context.getBean(Coordinator.class);
+          Contexts.until(() -> lastFailure(coordinator).contains("own certificate expired"));
+          assertThat(coordinator.sessions().current()).isEmpty();
 
-              TlsFiles renewed = TestCertificates.client("root");
-              Files.copy(renewed.key().orElseThrow(), key, REPLACE_EXISTING);
-              Files.copy(renewed.certificate().orElseThrow(), certificate, REPLACE_EXISTING);
-              Contexts.until(() -> coordinator.sessions().current().isPresent());
-            });
+          TlsFiles renewed = TestCertificates.client("root");
+          Files.copy(renewed.key().orElseThrow(), key, REPLACE_EXISTING);
+          Files.copy(renewed.certificate().orElseThrow(), certificate, REPLACE_EXISTING);
+          Contexts.until(() -> coordinator.sessions().current().isPresent());
+        });
   }
 
   private static String lastFailure(Coordinator coordinator) {
@@ -143,18 +139,16 @@ class SslBundleIT {
         Contexts.bare()
             .withPropertyValues(settings(cluster, TestCertificates.trustedCa()))
             .withPropertyValues("cornerstone.password-file=" + file);
-    application.run(
-        context ->
-            assertThat(Contexts.analysisOf(context)).contains("excludes cornerstone.password"));
+    application.run(context ->
+        assertThat(Contexts.analysisOf(context)).contains("excludes cornerstone.password"));
     application
         .withPropertyValues("cornerstone.password=")
-        .run(
-            context -> {
-              Coordinator coordinator = context.getBean(Coordinator.class);
-              assertThat(coordinator.sessions().current()).isEmpty();
-              Files.writeString(file, "root\n");
-              Contexts.until(() -> coordinator.sessions().current().isPresent());
-            });
+        .run(context -> {
+          Coordinator coordinator = context.getBean(Coordinator.class);
+          assertThat(coordinator.sessions().current()).isEmpty();
+          Files.writeString(file, "root\n");
+          Contexts.until(() -> coordinator.sessions().current().isPresent());
+        });
   }
 
   @Test
@@ -175,16 +169,15 @@ class SslBundleIT {
         .applyTo(environment);
     try (Client client = Clients.connect(Binder.get(environment))) {
       var unused = client.kv().withTimeout(Duration.ofSeconds(30)).get("a");
-      Contexts.until(
-          () ->
-              client
-                  .diagnose()
-                  .join()
-                  .endpoints()
-                  .get(0)
-                  .lastFailure()
-                  .orElse("")
-                  .contains("matching other.test"));
+      Contexts.until(() ->
+          client
+              .diagnose()
+              .join()
+              .endpoints()
+              .get(0)
+              .lastFailure()
+              .orElse("")
+              .contains("matching other.test"));
     }
   }
 
@@ -239,11 +232,10 @@ class SslBundleIT {
     Contexts.bare()
         .withPropertyValues(settings(cluster, TestCertificates.trustedCa()))
         .withPropertyValues("cornerstone.password=secret", "cornerstone.await-cluster=30s")
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context))
-                    .contains("authentication failed")
-                    .doesNotContain("secret"));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context))
+                .contains("authentication failed")
+                .doesNotContain("secret"));
   }
 
   @Test

@@ -116,11 +116,10 @@ class StartIT {
     Contexts.withoutCluster()
         .withPropertyValues("cornerstone.call-timeout=50ms")
         .withBean(DueAtTheStart.class)
-        .run(
-            context -> {
-              context.getBean(DueAtTheStart.class).migrate();
-              assertThat(context.getBean(DueAtTheStart.class).ran()).isEmpty();
-            });
+        .run(context -> {
+          context.getBean(DueAtTheStart.class).migrate();
+          assertThat(context.getBean(DueAtTheStart.class).ran()).isEmpty();
+        });
   }
 
   static class Consuming {
@@ -138,12 +137,10 @@ class StartIT {
 
   private static SpringApplicationBuilder withRunner(
       SpringApplicationBuilder application, ThrowingConsumer<ConfigurableApplicationContext> body) {
-    return application.initializers(
-        context ->
-            context
-                .getBeanFactory()
-                .registerSingleton(
-                    "runner", (ApplicationRunner) arguments -> body.accept(context)));
+    return application.initializers(context ->
+        context
+            .getBeanFactory()
+            .registerSingleton("runner", (ApplicationRunner) arguments -> body.accept(context)));
   }
 
   private static boolean isConnected(ConfigurableApplicationContext context) {
@@ -311,15 +308,14 @@ class StartIT {
     Contexts.on(keys)
         .withConfiguration(AutoConfigurations.of(CornerstoneShedLockAutoConfiguration.class))
         .withBean(TaskScheduler.class, () -> scheduler)
-        .run(
-            context ->
-                ofLastJob.complete(
-                    context
-                        .getBean(LockProvider.class)
-                        .lock(
-                            new LockConfiguration(
-                                Instant.now(), "report", Duration.ofHours(2), Duration.ZERO))
-                        .orElseThrow()));
+        .run(context ->
+            ofLastJob.complete(
+                context
+                    .getBean(LockProvider.class)
+                    .lock(
+                        new LockConfiguration(
+                            Instant.now(), "report", Duration.ofHours(2), Duration.ZERO))
+                    .orElseThrow()));
 
     assertThat(client.kv().get("shedlock/report").join().kvs()).isEmpty();
   }

@@ -118,13 +118,12 @@ class StartWarningsIT {
 
   @Test
   void namesTheEmbeddedMemberOnceIfNoServerAnswers(CapturedOutput log) {
-    runner.run(
-        context -> {
-          for (int i = 0; i < 3; i++) {
-            context.getBean(Client.class).kv().get("a").handle((got, failure) -> true).join();
-          }
-          Contexts.until(() -> !lines(log, HINT).isEmpty());
-        });
+    runner.run(context -> {
+      for (int i = 0; i < 3; i++) {
+        context.getBean(Client.class).kv().get("a").handle((got, failure) -> true).join();
+      }
+      Contexts.until(() -> !lines(log, HINT).isEmpty());
+    });
     assertThat(lines(log, HINT)).hasSize(1);
   }
 

@@ -64,21 +64,19 @@ class StarterPromisesIT {
     application()
         .withBean("first", Stuck.class, Stuck::new)
         .withBean("second", Stuck.class, Stuck::new)
-        .run(
-            context -> {
-              for (int i = 0; i < 10; i++) {
-                queue.put("\"item\"");
-              }
-              Contexts.until(() -> calls.size() == 2);
-              long start = System.nanoTime();
-              context.getBean(QueueListeners.class).pause("q");
-              assertThat(Duration.ofNanos(System.nanoTime() - start))
-                  .isGreaterThanOrEqualTo(Duration.ofMillis(400));
-              ends.release(10);
-              Contexts.until(
-                  () -> queue.async().counts().join().equals(new QueueCounts(8, 0, 0, 0)));
-              assertThat(calls).hasSize(2);
-            });
+        .run(context -> {
+          for (int i = 0; i < 10; i++) {
+            queue.put("\"item\"");
+          }
+          Contexts.until(() -> calls.size() == 2);
+          long start = System.nanoTime();
+          context.getBean(QueueListeners.class).pause("q");
+          assertThat(Duration.ofNanos(System.nanoTime() - start))
+              .isGreaterThanOrEqualTo(Duration.ofMillis(400));
+          ends.release(10);
+          Contexts.until(() -> queue.async().counts().join().equals(new QueueCounts(8, 0, 0, 0)));
+          assertThat(calls).hasSize(2);
+        });
   }
 
   class Failing {
@@ -105,24 +103,22 @@ class StarterPromisesIT {
   @Test
   void anErrorBypassesTheErrorHandlerAndFailsItsItem() {
     failing()
-        .run(
-            context -> {
-              queue.put("\"item\"");
-              Contexts.until(() -> !queue.deadLetters(1).isEmpty());
-              assertThat(calls).isEmpty();
-            });
+        .run(context -> {
+          queue.put("\"item\"");
+          Contexts.until(() -> !queue.deadLetters(1).isEmpty());
+          assertThat(calls).isEmpty();
+        });
   }
 
   @Test
   void aTimerHasTheAttemptsAndThePausesOfItsAnnotation() {
     failing()
-        .run(
-            context -> {
-              CoordinatedTimers<String> timers = other.timers("t", Codec.UTF8);
-              timers.set("k", Schedule.at(Instant.EPOCH), "\"payload\"");
-              Contexts.until(() -> !timers.deadLetters("", "", 1).isEmpty());
-              assertThat(calls).hasSize(18);
-            });
+        .run(context -> {
+          CoordinatedTimers<String> timers = other.timers("t", Codec.UTF8);
+          timers.set("k", Schedule.at(Instant.EPOCH), "\"payload\"");
+          Contexts.until(() -> !timers.deadLetters("", "", 1).isEmpty());
+          assertThat(calls).hasSize(18);
+        });
   }
 
   /** Both methods succeed only after more than the default of ten attempts. */
@@ -149,14 +145,13 @@ class StarterPromisesIT {
   void zeroDeliveriesMeanNoLimit() {
     application()
         .withBean(Tireless.class, Tireless::new)
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              queue.put("\"item\"");
-              other.timers("t", Codec.UTF8).set("k", Schedule.at(Instant.EPOCH), "\"timer\"");
-              Contexts.until(() -> calls.size() == 2);
-              assertThat(calls).containsExactlyInAnyOrder("item", "timer");
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          queue.put("\"item\"");
+          other.timers("t", Codec.UTF8).set("k", Schedule.at(Instant.EPOCH), "\"timer\"");
+          Contexts.until(() -> calls.size() == 2);
+          assertThat(calls).containsExactlyInAnyOrder("item", "timer");
+        });
   }
 
   static class OfText {
@@ -174,24 +169,21 @@ class StarterPromisesIT {
     CoordinatedTimers<String> timers = other.timers("t", Codec.UTF8);
     application()
         .withBean(OfText.class)
-        .run(
-            context -> {
-              queue.put("plain text");
-              timers.set("k", Schedule.at(Instant.EPOCH), "plain text");
-              Contexts.until(
-                  () ->
-                      !queue.deadLetters(1).isEmpty() && !timers.deadLetters("", "", 1).isEmpty());
+        .run(context -> {
+          queue.put("plain text");
+          timers.set("k", Schedule.at(Instant.EPOCH), "plain text");
+          Contexts.until(
+              () -> !queue.deadLetters(1).isEmpty() && !timers.deadLetters("", "", 1).isEmpty());
 
-              for (var failure :
-                  List.of(
-                      queue.deadLetters(1).get(0).lastFailure(),
-                      timers.deadLetters("", "", 1).get(0).lastFailure())) {
-                assertThat(failure.orElseThrow().error())
-                    .startsWith("java.lang.IllegalArgumentException: listeners read JSON")
-                    .contains(
-                        "JsonCodecs.of(String.class)", "cannot read java.lang.String from JSON");
-              }
-            });
+          for (var failure :
+              List.of(
+                  queue.deadLetters(1).get(0).lastFailure(),
+                  timers.deadLetters("", "", 1).get(0).lastFailure())) {
+            assertThat(failure.orElseThrow().error())
+                .startsWith("java.lang.IllegalArgumentException: listeners read JSON")
+                .contains("JsonCodecs.of(String.class)", "cannot read java.lang.String from JSON");
+          }
+        });
   }
 
   class Jobs {
@@ -208,14 +200,13 @@ class StarterPromisesIT {
     Contexts.on(keys)
         .withPropertyValues("cornerstone.close-timeout=2s")
         .withBean(Jobs.class, Jobs::new)
-        .run(
-            context -> {
-              Contexts.until(() -> job.status().isPresent());
-              assertThat(job.status().orElseThrow().nextRun())
-                  .contains(Instant.parse("2199-01-07T09:00:00Z"));
-              job.runNow();
-              Contexts.until(() -> !calls.isEmpty());
-            });
+        .run(context -> {
+          Contexts.until(() -> job.status().isPresent());
+          assertThat(job.status().orElseThrow().nextRun())
+              .contains(Instant.parse("2199-01-07T09:00:00Z"));
+          job.runNow();
+          Contexts.until(() -> !calls.isEmpty());
+        });
     other.schedule(
         "j", Schedule.quartz("0 0 9 ? * 2 2199", ZoneId.of("UTC")), run -> calls.add("repeated"));
     Contexts.until(() -> !job.history().isEmpty());
@@ -249,18 +240,17 @@ class StarterPromisesIT {
     application()
         .withPropertyValues(
             "management.health.cornerstone.enabled=" + isOn, "cornerstone.self-description=" + isOn)
-        .run(
-            context -> {
-              assertThat(context.containsBean("cornerstoneHealthIndicator")).isEqualTo(isOn);
-              var notes =
-                  context
-                      .getBean(Coordinator.class)
-                      .lock("a")
-                      .call(
-                          Duration.ofSeconds(30),
-                          hold -> other.client().kv().get(KeyRange.prefix("a!about/")).join());
-              assertThat(notes.kvs()).hasSize(isOn ? 1 : 0);
-            });
+        .run(context -> {
+          assertThat(context.containsBean("cornerstoneHealthIndicator")).isEqualTo(isOn);
+          var notes =
+              context
+                  .getBean(Coordinator.class)
+                  .lock("a")
+                  .call(
+                      Duration.ofSeconds(30),
+                      hold -> other.client().kv().get(KeyRange.prefix("a!about/")).join());
+          assertThat(notes.kvs()).hasSize(isOn ? 1 : 0);
+        });
   }
 
   static class Accounts {
@@ -275,12 +265,11 @@ class StarterPromisesIT {
     application()
         .withBean("region", String.class, () -> "eu")
         .withBean(Accounts.class)
-        .run(
-            context -> {
-              Accounts accounts = context.getBean(Accounts.class);
-              assertThat(accounts.holds("eu/8", 7, 8, 7)).isTrue();
-              assertThatThrownBy(() -> accounts.holds("eu/"))
-                  .isInstanceOf(IllegalArgumentException.class);
-            });
+        .run(context -> {
+          Accounts accounts = context.getBean(Accounts.class);
+          assertThat(accounts.holds("eu/8", 7, 8, 7)).isTrue();
+          assertThatThrownBy(() -> accounts.holds("eu/"))
+              .isInstanceOf(IllegalArgumentException.class);
+        });
   }
 }

@@ -50,31 +50,29 @@ class TimerListenerIT {
   void passesPayloadsAndRuns(TestNamespace keys) {
     Contexts.on(keys)
         .withBean(Reminders.class)
-        .run(
-            context -> {
-              Coordinator coordinator = context.getBean(Coordinator.class);
-              Codec<Reminder> codec = context.getBean(JsonCodecs.class).of(Reminder.class);
-              Reminders bean = context.getBean(Reminders.class);
-              Schedule now = Schedule.at(Instant.now());
+        .run(context -> {
+          Coordinator coordinator = context.getBean(Coordinator.class);
+          Codec<Reminder> codec = context.getBean(JsonCodecs.class).of(Reminder.class);
+          Reminders bean = context.getBean(Reminders.class);
+          Schedule now = Schedule.at(Instant.now());
 
-              coordinator.timers("plain", codec).set("order-7", now, new Reminder("anna"));
-              assertThat(bean.next()).isEqualTo(List.of(new Reminder("anna"), true));
+          coordinator.timers("plain", codec).set("order-7", now, new Reminder("anna"));
+          assertThat(bean.next()).isEqualTo(List.of(new Reminder("anna"), true));
 
-              CoordinatedTimers<Reminder> flaky = coordinator.timers("flaky", codec);
-              flaky.set("order-8", now, new Reminder("bert"));
-              assertThat(bean.next()).isEqualTo("order-8 bert 1");
-              assertThat(bean.next()).isEqualTo("order-8 bert 2");
-              Contexts.until(() -> flaky.deadLetters("", "", 1).size() == 1);
-            });
+          CoordinatedTimers<Reminder> flaky = coordinator.timers("flaky", codec);
+          flaky.set("order-8", now, new Reminder("bert"));
+          assertThat(bean.next()).isEqualTo("order-8 bert 1");
+          assertThat(bean.next()).isEqualTo("order-8 bert 2");
+          Contexts.until(() -> flaky.deadLetters("", "", 1).size() == 1);
+        });
   }
 
   @Test
   void aMethodWithoutAParameterEndsTheStart(TestNamespace keys) {
     Contexts.on(keys)
         .withBean(WithoutParameter.class)
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context))
-                    .contains("@TimerListener", "must take one parameter"));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context))
+                .contains("@TimerListener", "must take one parameter"));
   }
 }

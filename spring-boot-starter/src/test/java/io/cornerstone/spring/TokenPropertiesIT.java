@@ -23,11 +23,9 @@ class TokenPropertiesIT {
       Contexts.bare()
           .withPropertyValues(
               "cornerstone.endpoints=127.0.0.1:" + Ports.free(), "cornerstone." + property)
-          .run(
-              context ->
-                  assertThat(
-                          context.getBean(Client.class).config().tokenSupplier().map(Supplier::get))
-                      .contains(TOKEN));
+          .run(context ->
+              assertThat(context.getBean(Client.class).config().tokenSupplier().map(Supplier::get))
+                  .contains(TOKEN));
     }
   }
 
@@ -41,8 +39,7 @@ class TokenPropertiesIT {
   private static void assertRefused(String reason, String... properties) {
     Contexts.bare()
         .withPropertyValues(properties)
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context)).contains(reason).doesNotContain("eyJ"));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context)).contains(reason).doesNotContain("eyJ"));
   }
 }

@@ -61,13 +61,11 @@ class Transacting {
     in.reading(code);
     in.writing(() -> in.suspended(code));
     in.writing(() -> onCommit(code));
-    in.writing(
-        () ->
-            onCommit(
-                () -> {
-                  in.separate(() -> {});
-                  code.run();
-                }));
+    in.writing(() ->
+        onCommit(() -> {
+          in.separate(() -> {});
+          code.run();
+        }));
     afterCompletion(code);
     afterCompletion(() -> in.writing(code)); // It joins the transaction that has ended.
   }
@@ -78,22 +76,20 @@ class Transacting {
     in.writing(code);
     in.writing(() -> in.reading(code)); // It joins, so the transaction can still write.
     in.reading(() -> in.separate(code));
-    in.writing(
-        () -> {
-          in.nested(code);
-          in.separate(() -> {});
-          code.run();
-        });
+    in.writing(() -> {
+      in.nested(code);
+      in.separate(() -> {});
+      code.run();
+    });
     in.writing(() -> onCommit(() -> in.separate(code)));
-    in.writing(
-        () ->
-            TransactionSynchronizationManager.registerSynchronization(
-                new TransactionSynchronization() {
-                  @Override
-                  public void beforeCommit(boolean readOnly) {
-                    code.runUnchecked();
-                  }
-                }));
+    in.writing(() ->
+        TransactionSynchronizationManager.registerSynchronization(
+            new TransactionSynchronization() {
+              @Override
+              public void beforeCommit(boolean readOnly) {
+                code.runUnchecked();
+              }
+            }));
   }
 
   static void onCommit(Code code) {
@@ -111,15 +107,14 @@ class Transacting {
     FutureTask<Boolean> task = new FutureTask<>(code::runUnchecked, true);
     proxy
         .getObject()
-        .writing(
-            () ->
-                TransactionSynchronizationManager.registerSynchronization(
-                    new TransactionSynchronization() {
-                      @Override
-                      public void afterCompletion(int status) {
-                        task.run();
-                      }
-                    }));
+        .writing(() ->
+            TransactionSynchronizationManager.registerSynchronization(
+                new TransactionSynchronization() {
+                  @Override
+                  public void afterCompletion(int status) {
+                    task.run();
+                  }
+                }));
     assertThat(task.get()).isTrue();
   }
 }

@@ -168,13 +168,11 @@ class TransactionsIT {
   void losesNoUpdateOfTransactionalCallers() throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(4);
     Callable<Object> pay =
-        Executors.callable(
-            () ->
-                inCallersTransaction(
-                    () -> {
-                      work.inTransaction(this::book);
-                      assertThat(APP.isTaken("account")).isTrue();
-                    }));
+        Executors.callable(() ->
+            inCallersTransaction(() -> {
+              work.inTransaction(this::book);
+              assertThat(APP.isTaken("account")).isTrue();
+            }));
     for (Future<Object> payment : threads.invokeAll(Collections.nCopies(20, pay))) {
       payment.get();
     }
@@ -187,16 +185,15 @@ class TransactionsIT {
   @Test
   void keepsSeveralNamesUntilTheCallerCommits() {
     List<String> names = List.of("accounts/7", "accounts/8", "accounts/9");
-    inCallersTransaction(
-        () -> {
-          work.transfer(9, List.of(7, 8, 9), this::book);
-          work.transfer(7, List.of(9), this::book);
-          work.locked("accounts/8", this::book);
-          assertThat(names).allMatch(APP::isTaken);
-          assertThatThrownBy(() -> work.transfer(7, List.of(6), this::book))
-              .isInstanceOf(IllegalStateException.class)
-              .hasMessageContaining("only some");
-        });
+    inCallersTransaction(() -> {
+      work.transfer(9, List.of(7, 8, 9), this::book);
+      work.transfer(7, List.of(9), this::book);
+      work.locked("accounts/8", this::book);
+      assertThat(names).allMatch(APP::isTaken);
+      assertThatThrownBy(() -> work.transfer(7, List.of(6), this::book))
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContaining("only some");
+    });
 
     assertThat(names).noneMatch(APP::isTaken);
     assertThat(cents()).isEqualTo(3);
@@ -213,10 +210,9 @@ class TransactionsIT {
     assertThatThrownBy(() -> work.inLimitedTime(slow))
         .isInstanceOf(HoldTimeoutException.class)
         .hasMessageContaining("hold timeout of 200 ms");
-    assertThatThrownBy(
-            () ->
-                inCallersTransaction(
-                    () -> assertThatThrownBy(() -> work.inLimitedTime(slow)).isNotNull()))
+    assertThatThrownBy(() ->
+            inCallersTransaction(
+                () -> assertThatThrownBy(() -> work.inLimitedTime(slow)).isNotNull()))
         .isInstanceOf(HoldTimeoutException.class);
 
     assertThat(cents()).isZero();
@@ -247,13 +243,12 @@ class TransactionsIT {
 
   @Test
   void releasesAfterTheRollbackOfTheCaller() {
-    transactions.executeWithoutResult(
-        status -> {
-          work.locked("account", this::book);
-          work.locked("account", this::book);
-          assertThat(APP.isTaken("account")).isTrue();
-          status.setRollbackOnly();
-        });
+    transactions.executeWithoutResult(status -> {
+      work.locked("account", this::book);
+      work.locked("account", this::book);
+      assertThat(APP.isTaken("account")).isTrue();
+      status.setRollbackOnly();
+    });
 
     assertThat(APP.isTaken("account")).isFalse();
     assertThat(cents()).isZero();
@@ -261,11 +256,10 @@ class TransactionsIT {
 
   @Test
   void releasesAtOnceAfterATransactionOfItsOwn() {
-    inCallersTransaction(
-        () -> {
-          work.inNewTransaction(this::book);
-          assertThat(APP.isTaken("account")).isFalse();
-        });
+    inCallersTransaction(() -> {
+      work.inNewTransaction(this::book);
+      assertThat(APP.isTaken("account")).isFalse();
+    });
   }
 
   @Test
@@ -277,30 +271,26 @@ class TransactionsIT {
                 .run("--cornerstone.hold-until-commit=false")) {
       context
           .getBean(TransactionTemplate.class)
-          .executeWithoutResult(
-              status -> {
-                context.getBean(Work.class).inTransaction(() -> {});
-                assertThat(client.kv().get(KeyRange.prefix("account/")).join().kvs()).isEmpty();
-              });
+          .executeWithoutResult(status -> {
+            context.getBean(Work.class).inTransaction(() -> {});
+            assertThat(client.kv().get(KeyRange.prefix("account/")).join().kvs()).isEmpty();
+          });
     }
   }
 
   @Test
   void theTimeoutEndsADeadlock() {
-    inCallersTransaction(
-        () -> {
-          work.locked("first", () -> {});
-          CompletableFuture<Void> opponent =
-              CompletableFuture.runAsync(
-                  () ->
-                      inCallersTransaction(
-                          () -> {
-                            work.locked("second", () -> {});
-                            work.locked("first", () -> {});
-                          }));
-          assertThatThrownBy(opponent::join).hasCauseInstanceOf(LockTimeoutException.class);
-          work.locked("second", () -> {});
-        });
+    inCallersTransaction(() -> {
+      work.locked("first", () -> {});
+      CompletableFuture<Void> opponent =
+          CompletableFuture.runAsync(() ->
+              inCallersTransaction(() -> {
+                work.locked("second", () -> {});
+                work.locked("first", () -> {});
+              }));
+      assertThatThrownBy(opponent::join).hasCauseInstanceOf(LockTimeoutException.class);
+      work.locked("second", () -> {});
+    });
   }
 
   @Test
@@ -345,10 +335,9 @@ class TransactionsIT {
           }
         };
 
-    assertThatThrownBy(
-            () ->
-                work.inTransaction(
-                    () -> TransactionSynchronizationManager.registerSynchronization(slow)))
+    assertThatThrownBy(() ->
+            work.inTransaction(
+                () -> TransactionSynchronizationManager.registerSynchronization(slow)))
         .isInstanceOf(HoldLostException.class);
 
     assertThat(cents()).isZero();
@@ -398,11 +387,10 @@ class TransactionsIT {
           CurrentHold.get().close();
           inCallersTransaction(this::book);
         });
-    work.onNextDelivery(
-        item -> {
-          book();
-          ((Delivery<?>) item).postpone(Duration.ofHours(1)).join();
-        });
+    work.onNextDelivery(item -> {
+      book();
+      ((Delivery<?>) item).postpone(Duration.ofHours(1)).join();
+    });
 
     APP.other().queue("bookings", Codec.UTF8).put("\"a\"");
 
@@ -411,11 +399,10 @@ class TransactionsIT {
 
   @Test
   void rollsAListenerBackWhoseItemIsLost() throws Exception {
-    work.onNextDelivery(
-        item -> {
-          db.update("update account set cents = cents + 100");
-          APP.lose(item);
-        });
+    work.onNextDelivery(item -> {
+      db.update("update account set cents = cents + 100");
+      APP.lose(item);
+    });
     work.onNextDelivery(item -> db.update("update account set cents = cents + 1"));
 
     APP.other().queue("bookings", Codec.UTF8).put("\"a\"");
@@ -426,11 +413,10 @@ class TransactionsIT {
 
   @Test
   void rollsBackARunThatWasLostAndCommitsItsRepeat() throws Exception {
-    work.onNextDelivery(
-        hold -> {
-          hold.close(); /* It has no effect on a run. */
-          bookAndLose();
-        });
+    work.onNextDelivery(hold -> {
+      hold.close(); /* It has no effect on a run. */
+      bookAndLose();
+    });
     work.onNextDelivery(hold -> book());
     CoordinatedJob job = APP.other().job("closing");
     Contexts.until(() -> job.status().isPresent());
@@ -455,11 +441,10 @@ class TransactionsIT {
 
   @Test
   void commitsAfterAListenerHasFailedItsItemItself() throws Exception {
-    work.onNextDelivery(
-        item -> {
-          book();
-          ((Delivery<?>) item).fail(new PermanentFailureException("no such account")).join();
-        });
+    work.onNextDelivery(item -> {
+      book();
+      ((Delivery<?>) item).fail(new PermanentFailureException("no such account")).join();
+    });
 
     APP.other().queue("bookings", Codec.UTF8).put("\"a\"");
 

@@ -80,132 +80,123 @@ class UnderLockIT {
   @Tag("smoke")
   void holdsTheLockOfTheArgumentAndOffersTheHold(TestNamespace keys, Client client) {
     accounts(keys)
-        .run(
-            context -> {
-              try (Coordinator other = Coordinator.of(client)) {
-                Callable<String> work =
-                    () -> {
-                      assertThat(other.lock("accounts/anna").runIfFree(hold -> {})).isFalse();
-                      assertThat(other.lock("accounts/ben").runIfFree(hold -> {})).isTrue();
-                      CurrentHold.get().write(Op.put("booked", "1"));
-                      return "done";
-                    };
-                assertThat(context.getBean(Accounts.class).book("anna", work)).isEqualTo("done");
-                other.lock("accounts/anna").run(PATIENCE, hold -> {});
-              }
-              assertThat(client.kv().get("booked").join().kvs()).hasSize(1);
-              assertThatThrownBy(CurrentHold::get).isInstanceOf(IllegalStateException.class);
-            });
+        .run(context -> {
+          try (Coordinator other = Coordinator.of(client)) {
+            Callable<String> work =
+                () -> {
+                  assertThat(other.lock("accounts/anna").runIfFree(hold -> {})).isFalse();
+                  assertThat(other.lock("accounts/ben").runIfFree(hold -> {})).isTrue();
+                  CurrentHold.get().write(Op.put("booked", "1"));
+                  return "done";
+                };
+            assertThat(context.getBean(Accounts.class).book("anna", work)).isEqualTo("done");
+            other.lock("accounts/anna").run(PATIENCE, hold -> {});
+          }
+          assertThat(client.kv().get("booked").join().kvs()).hasSize(1);
+          assertThatThrownBy(CurrentHold::get).isInstanceOf(IllegalStateException.class);
+        });
   }
 
   @Test
   void holdsTheLockForAFutureThatTheReturnTypeDoesNotShow(TestNamespace keys) {
     accounts(keys)
-        .run(
-            context -> {
-              Accounts accounts = context.getBean(Accounts.class);
-              CompletableFuture<Boolean> isHeld =
-                  accounts.locked(
-                      () ->
-                          CompletableFuture.supplyAsync(
-                              CurrentHold.get()::isHeld,
-                              CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)));
+        .run(context -> {
+          Accounts accounts = context.getBean(Accounts.class);
+          CompletableFuture<Boolean> isHeld =
+              accounts.locked(() ->
+                  CompletableFuture.supplyAsync(
+                      CurrentHold.get()::isHeld,
+                      CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS)));
 
-              assertThat(isHeld).isCompletedWithValue(true);
-            });
+          assertThat(isHeld).isCompletedWithValue(true);
+        });
   }
 
   @Test
   void restoresTheOuterHoldAfterAnInnerCall(TestNamespace keys) {
     accounts(keys)
-        .run(
-            context -> {
-              Accounts accounts = context.getBean(Accounts.class);
-              Callable<String> key = () -> CurrentHold.get().key().utf8();
-              String both =
-                  accounts.book("anna", () -> accounts.book("ben", key) + " " + key.call());
-              assertThat(both).matches("accounts/ben/\\S+ accounts/anna/\\S+");
-            });
+        .run(context -> {
+          Accounts accounts = context.getBean(Accounts.class);
+          Callable<String> key = () -> CurrentHold.get().key().utf8();
+          String both = accounts.book("anna", () -> accounts.book("ben", key) + " " + key.call());
+          assertThat(both).matches("accounts/ben/\\S+ accounts/anna/\\S+");
+        });
   }
 
   @Test
   void throwsTheExceptionsOfTheMethodAsTheyAre(TestNamespace keys) {
     accounts(keys)
-        .run(
-            context -> {
-              for (Exception own :
-                  List.of(new TimeoutException(), new IOException(), new ArithmeticException())) {
-                Callable<String> failing =
-                    () -> {
-                      throw own;
-                    };
-                assertThatThrownBy(() -> context.getBean(Accounts.class).book("anna", failing))
-                    .isSameAs(own);
-              }
-            });
+        .run(context -> {
+          for (Exception own :
+              List.of(new TimeoutException(), new IOException(), new ArithmeticException())) {
+            Callable<String> failing =
+                () -> {
+                  throw own;
+                };
+            assertThatThrownBy(() -> context.getBean(Accounts.class).book("anna", failing))
+                .isSameAs(own);
+          }
+        });
   }
 
   @Test
   void timesOutSkipsOrIsInterruptedWhileAnotherHolds(TestNamespace keys, Client client) {
     accounts(keys)
-        .run(
-            context -> {
-              Accounts accounts = context.getBean(Accounts.class);
-              assertThat(accounts.tryReport()).contains("ran");
-              try (Coordinator other = Coordinator.of(client)) {
-                other
-                    .lock("report")
-                    .run(
-                        PATIENCE,
-                        hold -> {
-                          assertThatThrownBy(accounts::report)
-                              .isInstanceOf(LockTimeoutException.class)
-                              .hasMessageContaining("report");
-                          assertThatThrownBy(accounts::reportAtOnce)
-                              .isInstanceOf(LockTimeoutException.class);
-                          assertThat(accounts.tryReport()).isEmpty();
-                          Thread.currentThread().interrupt();
-                          assertThatThrownBy(accounts::reportPatiently)
-                              .isInstanceOf(CancellationException.class);
-                          assertThat(Thread.interrupted()).isTrue();
-                        });
-              }
-            });
+        .run(context -> {
+          Accounts accounts = context.getBean(Accounts.class);
+          assertThat(accounts.tryReport()).contains("ran");
+          try (Coordinator other = Coordinator.of(client)) {
+            other
+                .lock("report")
+                .run(
+                    PATIENCE,
+                    hold -> {
+                      assertThatThrownBy(accounts::report)
+                          .isInstanceOf(LockTimeoutException.class)
+                          .hasMessageContaining("report");
+                      assertThatThrownBy(accounts::reportAtOnce)
+                          .isInstanceOf(LockTimeoutException.class);
+                      assertThat(accounts.tryReport()).isEmpty();
+                      Thread.currentThread().interrupt();
+                      assertThatThrownBy(accounts::reportPatiently)
+                          .isInstanceOf(CancellationException.class);
+                      assertThat(Thread.interrupted()).isTrue();
+                    });
+          }
+        });
   }
 
   @Test
   void interruptsTheMethodWhenTheSessionIsLost(TestNamespace keys) {
     accounts(keys)
         .withPropertyValues("cornerstone.session-ttl=2s")
-        .run(
-            context -> {
-              Coordinator coordinator = context.getBean(Coordinator.class);
-              Callable<String> work =
-                  () -> {
-                    var unused =
-                        coordinator
-                            .client()
-                            .leases()
-                            .revoke(coordinator.sessions().current().orElseThrow().leaseId());
-                    CountDownLatch never = new CountDownLatch(1);
-                    return "not interrupted: "
-                        + never.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-                  };
-              assertThatThrownBy(() -> context.getBean(Accounts.class).book("anna", work))
-                  .isInstanceOf(HoldLostException.class)
-                  .hasCauseExactlyInstanceOf(InterruptedException.class);
-            });
+        .run(context -> {
+          Coordinator coordinator = context.getBean(Coordinator.class);
+          Callable<String> work =
+              () -> {
+                var unused =
+                    coordinator
+                        .client()
+                        .leases()
+                        .revoke(coordinator.sessions().current().orElseThrow().leaseId());
+                CountDownLatch never = new CountDownLatch(1);
+                return "not interrupted: "
+                    + never.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+              };
+          assertThatThrownBy(() -> context.getBean(Accounts.class).book("anna", work))
+              .isInstanceOf(HoldLostException.class)
+              .hasCauseExactlyInstanceOf(InterruptedException.class);
+        });
   }
 
   @Test
   @SuppressWarnings("NullAway")
   void refusesNullInTheName(TestNamespace keys) {
     accounts(keys)
-        .run(
-            context ->
-                assertThatThrownBy(() -> context.getBean(Accounts.class).book(null, () -> ""))
-                    .hasMessageContaining("#account is null")
-                    .hasMessageNotContaining("-parameters"));
+        .run(context ->
+            assertThatThrownBy(() -> context.getBean(Accounts.class).book(null, () -> ""))
+                .hasMessageContaining("#account is null")
+                .hasMessageNotContaining("-parameters"));
   }
 
   interface Ledger {
@@ -225,9 +216,8 @@ class UnderLockIT {
     Contexts.on(keys)
         .withPropertyValues("spring.aop.auto=false")
         .withBean(FinalLedger.class)
-        .run(
-            context ->
-                assertThat(context.getBean(Ledger.class).close(2026)).startsWith("ledger/2026/"));
+        .run(context ->
+            assertThat(context.getBean(Ledger.class).close(2026)).startsWith("ledger/2026/"));
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -262,11 +252,10 @@ class UnderLockIT {
     Contexts.on(keys)
         .withUserConfiguration(Advised.class)
         .withBean(Reports.class)
-        .run(
-            context -> {
-              assertThat(context.getBean(Reports.class).later().get()).isTrue();
-              assertThat(context.getBean(Reports.class).cached()).isEqualTo("report");
-            });
+        .run(context -> {
+          assertThat(context.getBean(Reports.class).later().get()).isTrue();
+          assertThat(context.getBean(Reports.class).cached()).isEqualTo("report");
+        });
   }
 
   /** Each step of a transaction fails outside of the lock. */
@@ -306,11 +295,10 @@ class UnderLockIT {
         Contexts.on(keys).withBean(Transactions.class).withBean(Transfers.class);
     runner
         .withUserConfiguration(EarlyTransactions.class)
-        .run(
-            context -> {
-              context.getBean(Transfers.class).transfer();
-              assertThat(context.getBean(Transactions.class).wasHeld).containsExactly(true, true);
-            });
+        .run(context -> {
+          context.getBean(Transfers.class).transfer();
+          assertThat(context.getBean(Transactions.class).wasHeld).containsExactly(true, true);
+        });
     runner
         .withUserConfiguration(OutermostTransactions.class)
         .run(context -> assertThat(Contexts.analysisOf(context)).contains("HIGHEST_PRECEDENCE"));
@@ -355,11 +343,10 @@ class UnderLockIT {
     Contexts.on(keys)
         .withBean(ThreadPoolTaskExecutor.class, () -> executor)
         .withBean(Accounts.class)
-        .run(
-            context -> {
-              Accounts accounts = context.getBean(Accounts.class);
-              lastTask.complete(() -> results.add(accounts.tryReport()));
-            });
+        .run(context -> {
+          Accounts accounts = context.getBean(Accounts.class);
+          lastTask.complete(() -> results.add(accounts.tryReport()));
+        });
     assertThat(results).containsExactly(Optional.of("ran"));
   }
 }

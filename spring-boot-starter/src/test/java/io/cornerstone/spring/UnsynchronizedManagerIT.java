@@ -56,13 +56,11 @@ class UnsynchronizedManagerIT {
     TransactionTemplate database = new TransactionTemplate(new Manager());
     Consumer<CoordinatedQueue<String>> work =
         orders ->
-            unsynchronized.executeWithoutResult(
-                outer ->
-                    database.executeWithoutResult(
-                        inner -> {
-                          orders.putAfterCommit("inner");
-                          assertThat(cluster.under("orders/body/")).isEmpty();
-                        }));
+            unsynchronized.executeWithoutResult(outer ->
+                database.executeWithoutResult(inner -> {
+                  orders.putAfterCommit("inner");
+                  assertThat(cluster.under("orders/body/")).isEmpty();
+                }));
 
     assertThat(itemsAfter(work)).containsExactly("inner");
   }

@@ -101,29 +101,28 @@ class WorkEndIT {
           .withBean(Doomed.class, () -> doomed)
           .withBean(Pool.class, () -> new Pool(doomed, other, phase))
           .withBean("forgiving", QueueErrorHandler.class, () -> (item, failure) -> {})
-          .run(
-              context -> {
-                Coordinator coordinator = context.getBean(Coordinator.class);
-                coordinator.queue("own", Codec.UTF8).onItem(1, item -> doomed.work());
-                List<String> queues = List.of("plain", "forgiven", "own");
-                for (String queue : queues) {
-                  other.queue(queue, Codec.UTF8).put("\"7\"");
-                }
-                Contexts.until(() -> other.job("bills").status().isPresent());
-                coordinator.job("bills").runNow();
-                doomed.begun.acquire(4);
+          .run(context -> {
+            Coordinator coordinator = context.getBean(Coordinator.class);
+            coordinator.queue("own", Codec.UTF8).onItem(1, item -> doomed.work());
+            List<String> queues = List.of("plain", "forgiven", "own");
+            for (String queue : queues) {
+              other.queue(queue, Codec.UTF8).put("\"7\"");
+            }
+            Contexts.until(() -> other.job("bills").status().isPresent());
+            coordinator.job("bills").runNow();
+            doomed.begun.acquire(4);
 
-                context.close();
+            context.close();
 
-                for (String queue : queues) {
-                  assertThat(counts(other, queue)).as(queue).isEqualTo(new QueueCounts(1, 0, 0, 0));
-                  assertThat(client.kv().get(KeyRange.prefix(queue + "/ready/")).join().kvs())
-                      .allMatch(kv -> kv.value().utf8().equals("0"));
-                }
-                assertThat(other.job("bills").history())
-                    .map(JobRecord::outcome)
-                    .containsExactly(JobRecord.Outcome.CUT_OFF);
-              });
+            for (String queue : queues) {
+              assertThat(counts(other, queue)).as(queue).isEqualTo(new QueueCounts(1, 0, 0, 0));
+              assertThat(client.kv().get(KeyRange.prefix(queue + "/ready/")).join().kvs())
+                  .allMatch(kv -> kv.value().utf8().equals("0"));
+            }
+            assertThat(other.job("bills").history())
+                .map(JobRecord::outcome)
+                .containsExactly(JobRecord.Outcome.CUT_OFF);
+          });
     }
   }
 
@@ -157,17 +156,16 @@ class WorkEndIT {
         .withPropertyValues("cornerstone.close-timeout=200ms")
         .withBean(Doomed.class, () -> doomed)
         .withBean("forgiving", QueueErrorHandler.class, () -> (item, failure) -> {})
-        .run(
-            context -> {
-              Coordinator coordinator = context.getBean(Coordinator.class);
-              coordinator.queue("plain", Codec.UTF8).put("\"7\"");
-              doomed.begun.acquire();
+        .run(context -> {
+          Coordinator coordinator = context.getBean(Coordinator.class);
+          coordinator.queue("plain", Codec.UTF8).put("\"7\"");
+          doomed.begun.acquire();
 
-              context.getBean(QueueListeners.class).pause("plain");
-              doomed.poolClosed.countDown();
+          context.getBean(QueueListeners.class).pause("plain");
+          doomed.poolClosed.countDown();
 
-              Contexts.until(() -> counts(coordinator, "plain").dead() == 1);
-            });
+          Contexts.until(() -> counts(coordinator, "plain").dead() == 1);
+        });
   }
 
   /** Its work ignores the interrupt, as a read from a socket does. */
@@ -214,22 +212,21 @@ class WorkEndIT {
     Contexts.on(keys)
         .withPropertyValues("cornerstone.close-timeout=1s", VIRTUAL)
         .withBean(Deaf.class)
-        .run(
-            context -> {
-              Deaf deaf = context.getBean(Deaf.class);
-              context.getBean(Coordinator.class).queue("mails", Codec.UTF8).put("\"7\"");
-              Contexts.until(() -> context.getBean(LeaderStatus.class).isLeader("stock"));
-              for (Runnable call : List.<Runnable>of(deaf::report, deaf::count)) {
-                Thread caller = new Thread(call);
-                caller.setDaemon(true);
-                caller.start();
-              }
-              Deaf.BEGUN.acquire(5);
+        .run(context -> {
+          Deaf deaf = context.getBean(Deaf.class);
+          context.getBean(Coordinator.class).queue("mails", Codec.UTF8).put("\"7\"");
+          Contexts.until(() -> context.getBean(LeaderStatus.class).isLeader("stock"));
+          for (Runnable call : List.<Runnable>of(deaf::report, deaf::count)) {
+            Thread caller = new Thread(call);
+            caller.setDaemon(true);
+            caller.start();
+          }
+          Deaf.BEGUN.acquire(5);
 
-              context.stop();
+          context.stop();
 
-              Contexts.until(() -> Deaf.ENDED.containsAll(List.of("job", "partition", "leader")));
-            });
+          Contexts.until(() -> Deaf.ENDED.containsAll(List.of("job", "partition", "leader")));
+        });
 
     Contexts.until(() -> Deaf.ENDED.containsAll(List.of("listener", "lock")));
   }

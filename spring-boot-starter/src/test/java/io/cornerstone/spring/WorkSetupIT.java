@@ -110,14 +110,13 @@ class WorkSetupIT {
     Contexts.on(keys)
         .withUserConfiguration(Observed.class, Mailer.class)
         .withUserConfiguration(hasOwnAdapter ? OwnAdapter.class : Mailer.class)
-        .run(
-            context -> {
-              context.getBean(Coordinator.class).queue("mails", Codec.UTF8).put("\"7\"");
-              context.getBean(Mailer.class).thread.get(30, TimeUnit.SECONDS);
+        .run(context -> {
+          context.getBean(Coordinator.class).queue("mails", Codec.UTF8).put("\"7\"");
+          context.getBean(Mailer.class).thread.get(30, TimeUnit.SECONDS);
 
-              assertThat(context.getBean(Observed.class).recorder.seen)
-                  .containsExactly("process mails after " + SPAN, "outer", "inner");
-            });
+          assertThat(context.getBean(Observed.class).recorder.seen)
+              .containsExactly("process mails after " + SPAN, "outer", "inner");
+        });
   }
 
   static class Early {
@@ -130,10 +129,9 @@ class WorkSetupIT {
   void workDuringTheStartRunsInTheInterceptorsOfTheApplication(TestNamespace keys) {
     Contexts.on(keys)
         .withUserConfiguration(Early.class, Observed.class)
-        .run(
-            context ->
-                assertThat(context.getBean(Observed.class).recorder.seen)
-                    .containsExactly("outer", "inner"));
+        .run(context ->
+            assertThat(context.getBean(Observed.class).recorder.seen)
+                .containsExactly("outer", "inner"));
   }
 
   @ParameterizedTest
@@ -142,14 +140,12 @@ class WorkSetupIT {
     Contexts.on(keys)
         .withPropertyValues("spring.threads.virtual.enabled=" + isEnabled)
         .withUserConfiguration(Mailer.class)
-        .run(
-            context -> {
-              String id =
-                  context.getBean(Coordinator.class).queue("mails", Codec.UTF8).put("\"7\"");
-              Thread thread = context.getBean(Mailer.class).thread.get(30, TimeUnit.SECONDS);
+        .run(context -> {
+          String id = context.getBean(Coordinator.class).queue("mails", Codec.UTF8).put("\"7\"");
+          Thread thread = context.getBean(Mailer.class).thread.get(30, TimeUnit.SECONDS);
 
-              assertThat(thread.isVirtual()).isEqualTo(isEnabled);
-              assertThat(id).as("the id of an item without a trace").matches(".*-p[0-9a-f]+");
-            });
+          assertThat(thread.isVirtual()).isEqualTo(isEnabled);
+          assertThat(id).as("the id of an item without a trace").matches(".*-p[0-9a-f]+");
+        });
   }
 }

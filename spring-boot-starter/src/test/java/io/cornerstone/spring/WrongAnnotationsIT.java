@@ -308,10 +308,9 @@ class WrongAnnotationsIT {
   void endsTheStartAndNamesTheMethod(Class<?> bean, String explanation) {
     Contexts.withoutCluster()
         .withBean(bean)
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context))
-                    .contains(bean.getName() + ".run", explanation));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context))
+                .contains(bean.getName() + ".run", explanation));
   }
 
   @Test
@@ -335,10 +334,8 @@ class WrongAnnotationsIT {
     Contexts.withoutCluster()
         .withBean("first", Job.class)
         .withBean("second", Job.class)
-        .run(
-            context ->
-                assertThat(Contexts.analysisOf(context))
-                    .contains("the bean first has the name a too"));
+        .run(context ->
+            assertThat(Contexts.analysisOf(context)).contains("the bean first has the name a too"));
   }
 
   @Test

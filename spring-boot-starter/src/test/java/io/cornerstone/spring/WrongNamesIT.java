@@ -127,12 +127,11 @@ class WrongNamesIT {
   void aFixedNameCanBeLiteral(TestNamespace keys) {
     Contexts.on(keys)
         .withBean(Literals.class)
-        .run(
-            context -> {
-              context.getBean(Coordinator.class).queue("orders/{order}'s", Codec.UTF8).put("7");
-              assertThat(context.getBean(Literals.class).received.get(30, TimeUnit.SECONDS))
-                  .isEqualTo("7");
-            });
+        .run(context -> {
+          context.getBean(Coordinator.class).queue("orders/{order}'s", Codec.UTF8).put("7");
+          assertThat(context.getBean(Literals.class).received.get(30, TimeUnit.SECONDS))
+              .isEqualTo("7");
+        });
   }
 
   @Retention(RetentionPolicy.RUNTIME)
@@ -246,15 +245,14 @@ class WrongNamesIT {
         .withPropertyValues("name=" + name)
         .withBean(Locked.class)
         .withBean(LockedTogether.class)
-        .run(
-            context -> {
-              assertThatIllegalArgumentException()
-                  .isThrownBy(() -> context.getBean(Locked.class).book(argument))
-                  .withMessageContainingAll("the identity of", "toString");
-              assertThatIllegalArgumentException()
-                  .isThrownBy(() -> context.getBean(LockedTogether.class).book(argument))
-                  .withMessageContaining("the identity of");
-            });
+        .run(context -> {
+          assertThatIllegalArgumentException()
+              .isThrownBy(() -> context.getBean(Locked.class).book(argument))
+              .withMessageContainingAll("the identity of", "toString");
+          assertThatIllegalArgumentException()
+              .isThrownBy(() -> context.getBean(LockedTogether.class).book(argument))
+              .withMessageContaining("the identity of");
+        });
   }
 
   @Test
@@ -262,17 +260,15 @@ class WrongNamesIT {
     Contexts.on(keys)
         .withPropertyValues("name=accounts/#{#id}")
         .withBean(Locked.class)
-        .run(
-            context -> {
-              for (Object value :
-                  List.of(
-                      "anna.Berg@facade.de",
-                      new StringBuilder("shop.Release@c4f1a58b"),
-                      "java.lang.Object@1b6d3586",
-                      new Hashed("1234567"))) {
-                assertThat(context.getBean(Locked.class).book(value))
-                    .isEqualTo("accounts/" + value);
-              }
-            });
+        .run(context -> {
+          for (Object value :
+              List.of(
+                  "anna.Berg@facade.de",
+                  new StringBuilder("shop.Release@c4f1a58b"),
+                  "java.lang.Object@1b6d3586",
+                  new Hashed("1234567"))) {
+            assertThat(context.getBean(Locked.class).book(value)).isEqualTo("accounts/" + value);
+          }
+        });
   }
 }

@@ -17,7 +17,9 @@ public class Members {
     }
     try (var context =
         SpringApplication.run(
-            Members.class, "--cornerstone.embedded.enabled=true", "--cornerstone.embedded.voters=1")) {
+            Members.class,
+            "--cornerstone.embedded.enabled=true",
+            "--cornerstone.embedded.voters=1")) {
       printUnderLock(context.getBean(Coordinator.class), "locked through the starter");
     }
   }

@@ -118,11 +118,10 @@ public class CornerstoneRecipes implements RecipeClient {
       @Override
       public void listen(IntConsumer onSize) throws InterruptedException {
         CountDownLatch read = new CountDownLatch(1);
-        group.onChange(
-            members -> {
-              read.countDown();
-              onSize.accept(members.size());
-            });
+        group.onChange(members -> {
+          read.countDown();
+          onSize.accept(members.size());
+        });
         read.await();
       }
     };

@@ -30,12 +30,11 @@ final class FollowerLoad {
    * Then one of them changes its value, again and again.
    */
   Map<Metric, Double> members(Members writer, Members reader, int count) throws Exception {
-    reader.listen(
-        size -> {
-          if (size == count) {
-            reports.release();
-          }
-        });
+    reader.listen(size -> {
+      if (size == count) {
+        reports.release();
+      }
+    });
     Stopwatch watch = Stopwatch.start();
     Members.Member first = writer.join(nextValue());
     for (int i = 1; i < count; i++) {

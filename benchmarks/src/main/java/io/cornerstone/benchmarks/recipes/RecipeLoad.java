@@ -238,13 +238,12 @@ public final class RecipeLoad implements AutoCloseable {
     AtomicInteger batchesLeft = new AtomicInteger();
     List<Step> consumers =
         queues.stream()
-            .<Step>map(
-                queue ->
-                    () -> {
-                      while (batchesLeft.getAndDecrement() > 0) {
-                        queue.take(BATCH);
-                      }
-                    })
+            .<Step>map(queue ->
+                () -> {
+                  while (batchesLeft.getAndDecrement() > 0) {
+                    queue.take(BATCH);
+                  }
+                })
             .toList();
     long items = 0;
     double seconds = 0;
@@ -331,11 +330,10 @@ public final class RecipeLoad implements AutoCloseable {
   }
 
   private Future<Void> start(Step step) {
-    return threads.submit(
-        () -> {
-          step.run();
-          return null;
-        });
+    return threads.submit(() -> {
+      step.run();
+      return null;
+    });
   }
 
   private static <T> List<T> awaitAll(List<Future<T>> runs) throws Exception {

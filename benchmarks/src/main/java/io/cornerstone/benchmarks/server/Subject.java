@@ -83,11 +83,10 @@ final class Subject implements AutoCloseable {
   /** Returns the processor time of all members so far. */
   Duration cpu() {
     return cluster.members().stream()
-        .map(
-            member ->
-                ProcessHandle.of(member.pid())
-                    .flatMap(process -> process.info().totalCpuDuration())
-                    .orElseThrow())
+        .map(member ->
+            ProcessHandle.of(member.pid())
+                .flatMap(process -> process.info().totalCpuDuration())
+                .orElseThrow())
         .reduce(Duration.ZERO, Duration::plus);
   }
 

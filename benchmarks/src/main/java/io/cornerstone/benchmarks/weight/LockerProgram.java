@@ -90,14 +90,13 @@ public final class LockerProgram {
   private long contend(double seconds) throws Exception {
     List<Callable<Long>> loops = new ArrayList<>();
     for (Locker locker : lockers) {
-      loops.add(
-          () -> {
-            long count = 0;
-            for (Stopwatch watch = Stopwatch.start(); watch.seconds() < seconds; count++) {
-              locker.lockAndUnlock("hot");
-            }
-            return count;
-          });
+      loops.add(() -> {
+        long count = 0;
+        for (Stopwatch watch = Stopwatch.start(); watch.seconds() < seconds; count++) {
+          locker.lockAndUnlock("hot");
+        }
+        return count;
+      });
     }
     long sum = 0;
     for (Future<Long> count : threads.invokeAll(loops)) {

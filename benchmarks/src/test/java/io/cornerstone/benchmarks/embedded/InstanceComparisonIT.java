@@ -21,11 +21,10 @@ class InstanceComparisonIT {
     assertThat(results)
         .filteredOn(result -> result.values().containsKey(Metric.PER_SECOND))
         .hasSize(3)
-        .allSatisfy(
-            result -> {
-              assertThat(result.values().get(Metric.PER_SECOND)).isPositive();
-              assertThat(result.values().get(Metric.ALL_CPU_MICROS)).isFinite();
-              assertThat(result.values().get(Metric.THREAD_SWITCHES)).isPositive();
-            });
+        .allSatisfy(result -> {
+          assertThat(result.values().get(Metric.PER_SECOND)).isPositive();
+          assertThat(result.values().get(Metric.ALL_CPU_MICROS)).isFinite();
+          assertThat(result.values().get(Metric.THREAD_SWITCHES)).isPositive();
+        });
   }
 }

@@ -102,11 +102,10 @@ public final class Ctl {
   /** Takes the defaults of the given options from their variables {@code ETCDCTL_NAME}. */
   public static void readVariables(CommandLine line, List<OptionSpec> options, Console console) {
     Ctl ctl = new Ctl(console, List.of());
-    line.setDefaultValueProvider(
-        argument ->
-            argument instanceof OptionSpec option && options.contains(option)
-                ? ctl.variable(option)
-                : null);
+    line.setDefaultValueProvider(argument ->
+        argument instanceof OptionSpec option && options.contains(option)
+            ? ctl.variable(option)
+            : null);
   }
 
   /** Converts {@code help get} to {@code get --help}. */

@@ -24,12 +24,11 @@ final class V2Registry implements Registry {
     return directory.get("").stream()
         .flatMap(found -> found.children().stream())
         .filter(node -> !node.path().isEmpty() && String.valueOf(node.value()).contains("="))
-        .map(
-            node ->
-                new Registration(
-                    node.path().substring(node.path().lastIndexOf('/')),
-                    String.valueOf(node.value()),
-                    node.createdIndex()))
+        .map(node ->
+            new Registration(
+                node.path().substring(node.path().lastIndexOf('/')),
+                String.valueOf(node.value()),
+                node.createdIndex()))
         .sorted(Comparator.comparingLong(Registration::createRevision))
         .toList();
   }

@@ -151,12 +151,11 @@ public final class CommandLine {
         byVariable.put(flag.variable(), flag);
       }
     }
-    environment.forEach(
-        (variable, text) -> {
-          if (variable.startsWith("ETCD_") && !variable.equals(SILENT_VARIABLE)) {
-            readVariable(byVariable, variable, Typed.withoutReturn(text));
-          }
-        });
+    environment.forEach((variable, text) -> {
+      if (variable.startsWith("ETCD_") && !variable.equals(SILENT_VARIABLE)) {
+        readVariable(byVariable, variable, Typed.withoutReturn(text));
+      }
+    });
   }
 
   private void readVariable(Map<String, Flag<?>> byVariable, String variable, String text) {

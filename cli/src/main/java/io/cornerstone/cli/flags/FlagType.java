@@ -123,11 +123,9 @@ public record FlagType<T>(Parser<T> parser, Form form) {
         text ->
             GoDuration.parse(text)
                 .filter(length -> !length.isNegative())
-                .orElseThrow(
-                    () ->
-                        new BadValueException(
-                            "must be a duration like 1h30m, 5m or 10s"
-                                + GoDuration.limitHint(text))),
+                .orElseThrow(() ->
+                    new BadValueException(
+                        "must be a duration like 1h30m, 5m or 10s" + GoDuration.limitHint(text))),
         Form.NANOSECONDS);
   }
 

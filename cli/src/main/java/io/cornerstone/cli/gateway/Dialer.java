@@ -80,28 +80,26 @@ final class Dialer {
   Future<SocketChannel> dial(EventLoop loop) {
     final Promise<SocketChannel> result = loop.newPromise();
     final Future<List<InetSocketAddress>> addresses = freshOrRecent(loop);
-    addresses.addListener(
-        resolved -> {
-          if (resolved.isSuccess()) {
-            connect(loop, addresses.getNow().iterator(), result);
-          } else {
-            result.setFailure(resolved.cause());
-          }
-        });
+    addresses.addListener(resolved -> {
+      if (resolved.isSuccess()) {
+        connect(loop, addresses.getNow().iterator(), result);
+      } else {
+        result.setFailure(resolved.cause());
+      }
+    });
     return result;
   }
 
   private Future<List<InetSocketAddress>> freshOrRecent(EventLoop loop) {
     final Promise<List<InetSocketAddress>> chosen = loop.newPromise();
     final Future<List<InetSocketAddress>> fresh = addresses(loop);
-    fresh.addListener(
-        resolved -> {
-          if (resolved.isSuccess()) {
-            chosen.trySuccess(fresh.getNow());
-          } else {
-            recent().ifPresentOrElse(chosen::trySuccess, () -> chosen.tryFailure(resolved.cause()));
-          }
-        });
+    fresh.addListener(resolved -> {
+      if (resolved.isSuccess()) {
+        chosen.trySuccess(fresh.getNow());
+      } else {
+        recent().ifPresentOrElse(chosen::trySuccess, () -> chosen.tryFailure(resolved.cause()));
+      }
+    });
     final Future<?> patience =
         loop.schedule(
             () -> recent().ifPresent(chosen::trySuccess), PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
@@ -158,15 +156,14 @@ final class Dialer {
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
             .handler(new ChannelInboundHandlerAdapter())
             .connect(addresses.next());
-    attempt.addListener(
-        done -> {
-          if (done.isSuccess()) {
-            result.setSuccess((SocketChannel) attempt.channel());
-          } else if (addresses.hasNext()) {
-            connect(loop, addresses, result);
-          } else {
-            result.setFailure(done.cause());
-          }
-        });
+    attempt.addListener(done -> {
+      if (done.isSuccess()) {
+        result.setSuccess((SocketChannel) attempt.channel());
+      } else if (addresses.hasNext()) {
+        connect(loop, addresses, result);
+      } else {
+        result.setFailure(done.cause());
+      }
+    });
   }
 }

@@ -144,17 +144,16 @@ public final class Gateway implements AutoCloseable {
     }
     tried.add(next.get());
     final Future<SocketChannel> member = dial(next.get(), client.eventLoop());
-    member.addListener(
-        done -> {
-          if (!done.isSuccess()) {
-            forward(client, tried);
-          } else if (client.isActive()) {
-            dialer(next.get()).expectAnswer(member.getNow(), cause -> markDead(next.get(), cause));
-            Relay.join(client, member.getNow());
-          } else {
-            member.getNow().close();
-          }
-        });
+    member.addListener(done -> {
+      if (!done.isSuccess()) {
+        forward(client, tried);
+      } else if (client.isActive()) {
+        dialer(next.get()).expectAnswer(member.getNow(), cause -> markDead(next.get(), cause));
+        Relay.join(client, member.getNow());
+      } else {
+        member.getNow().close();
+      }
+    });
   }
 
   /** Connects to an endpoint, and records whether it is live. */
@@ -201,19 +200,18 @@ public final class Gateway implements AutoCloseable {
       return;
     }
     final Future<SocketChannel> probe = dial(endpoint, loop);
-    probe.addListener(
-        done -> {
-          if (done.isSuccess()) {
-            probe.getNow().close();
-          } else {
-            log.warn(
-                "failed to activate endpoint (stay inactive for another interval):"
-                    + " address={} interval={} error={}",
-                endpoint,
-                config.retryDelay(),
-                done.cause().getMessage());
-          }
-          scheduleCheck(endpoint, loop);
-        });
+    probe.addListener(done -> {
+      if (done.isSuccess()) {
+        probe.getNow().close();
+      } else {
+        log.warn(
+            "failed to activate endpoint (stay inactive for another interval):"
+                + " address={} interval={} error={}",
+            endpoint,
+            config.retryDelay(),
+            done.cause().getMessage());
+      }
+      scheduleCheck(endpoint, loop);
+    });
   }
 }

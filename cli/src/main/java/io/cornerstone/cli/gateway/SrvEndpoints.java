@@ -76,10 +76,8 @@ public final class SrvEndpoints {
     try {
       return lookup.find(name).stream()
           .filter(found -> found.port() != 0)
-          .map(
-              found ->
-                  new GatewayEndpoint(
-                      found.target(), found.port(), found.priority(), found.weight()))
+          .map(found ->
+              new GatewayEndpoint(found.target(), found.port(), found.priority(), found.weight()))
           .toList();
     } catch (IOException e) {
       final String shown = Endpoints.printable(name); // The domain may be a URL by mistake.

@@ -32,11 +32,10 @@ public record DeadItem(
   public String cause() {
     String unknown = "unknown: its last consumer ended, gave it back, or stored no error";
     return failure
-        .map(
-            last -> {
-              String error = last.error().lines().findFirst().orElse("");
-              return last.delivery() < item.deliveries() ? unknown + "; before: " + error : error;
-            })
+        .map(last -> {
+          String error = last.error().lines().findFirst().orElse("");
+          return last.delivery() < item.deliveries() ? unknown + "; before: " + error : error;
+        })
         .orElse(unknown);
   }
 }

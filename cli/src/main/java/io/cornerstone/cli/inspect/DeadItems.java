@@ -85,12 +85,11 @@ public final class DeadItems implements Letters {
             Op.get(KeyRange.single(keys.body(item.id())), then),
             Op.get(KeyRange.single(keys.lastError(item.id())), then))
         .commit()
-        .thenApply(
-            found -> {
-              Optional<StoredFailure> failure =
-                  found.get(1).first().flatMap(kv -> FailureFormat.decode(kv.value()));
-              return found.get(0).first().map(body -> DeadItem.of(item, body.value(), failure));
-            });
+        .thenApply(found -> {
+          Optional<StoredFailure> failure =
+              found.get(1).first().flatMap(kv -> FailureFormat.decode(kv.value()));
+          return found.get(0).first().map(body -> DeadItem.of(item, body.value(), failure));
+        });
   }
 
   /** Returns a letter to the queue. False if there is no such letter. */
@@ -122,20 +121,16 @@ public final class DeadItems implements Letters {
   /** Deletes the present letters, and tells their number. */
   @Override
   public long dropAll() {
-    return withLetters(
-        letters -> {
-          long count = 0;
-          List<DeadLetter<Bytes>> page = await(letters.first(DeadLetters.LIST_MAX));
-          while (!page.isEmpty()) {
-            page.stream()
-                .map(one -> limited(letters.delete(one), 1))
-                .toList()
-                .forEach(Reads::await);
-            count += page.size();
-            page = await(letters.after(page.get(page.size() - 1).itemId(), DeadLetters.LIST_MAX));
-          }
-          return count;
-        });
+    return withLetters(letters -> {
+      long count = 0;
+      List<DeadLetter<Bytes>> page = await(letters.first(DeadLetters.LIST_MAX));
+      while (!page.isEmpty()) {
+        page.stream().map(one -> limited(letters.delete(one), 1)).toList().forEach(Reads::await);
+        count += page.size();
+        page = await(letters.after(page.get(page.size() - 1).itemId(), DeadLetters.LIST_MAX));
+      }
+      return count;
+    });
   }
 
   private interface Change
@@ -149,15 +144,14 @@ public final class DeadItems implements Letters {
   private boolean change(String itemId, Change change) {
     requireId(itemId);
     String before = itemId.substring(0, itemId.length() - 1);
-    return withLetters(
-        letters -> {
-          Optional<DeadLetter<Bytes>> letter =
-              await(letters.after(before, SIBLINGS_MAX)).stream()
-                  .filter(one -> one.itemId().equals(itemId))
-                  .findFirst();
-          letter.ifPresent(one -> await(limited(change.apply(letters, one), 1)));
-          return letter.isPresent();
-        });
+    return withLetters(letters -> {
+      Optional<DeadLetter<Bytes>> letter =
+          await(letters.after(before, SIBLINGS_MAX)).stream()
+              .filter(one -> one.itemId().equals(itemId))
+              .findFirst();
+      letter.ifPresent(one -> await(limited(change.apply(letters, one), 1)));
+      return letter.isPresent();
+    });
   }
 
   /** The queue repeats a write until the cluster answers, and an operator cannot wait for that. */

@@ -99,13 +99,12 @@ public final class Inspector {
     GetOptions counting = GetOptions.DEFAULT.withCountOnly();
     List<CompletableFuture<Optional<String>>> folders =
         Jobs.folders(start).stream()
-            .map(
-                folder ->
-                    client
-                        .kv()
-                        .get(KeyRange.prefix(folder), counting)
-                        .thenApply(found -> Optional.of(folder).filter(one -> found.count() > 0))
-                        .exceptionallyCompose(Inspector::emptyIfDenied))
+            .map(folder ->
+                client
+                    .kv()
+                    .get(KeyRange.prefix(folder), counting)
+                    .thenApply(found -> Optional.of(folder).filter(one -> found.count() > 0))
+                    .exceptionallyCompose(Inspector::emptyIfDenied))
             .toList();
     return Stream.concat(
             Stream.of(start), folders.stream().flatMap(folder -> await(folder).stream()))
@@ -179,15 +178,13 @@ public final class Inspector {
 
   private CompletableFuture<Reads.Keys> keys(RecipeId id) {
     return Reads.line(client, id, 0)
-        .thenCompose(
-            keys -> {
-              if (describe(id, keys).filter(Inspector::isService).isEmpty()) {
-                return CompletableFuture.completedFuture(keys);
-              }
-              return Reads.ranges(
-                      client, List.of(KeyRange.prefix(id.name() + "/")), keys.revision())
-                  .thenApply(all -> keys.with(List.copyOf(all.all().values()), all.isComplete()));
-            });
+        .thenCompose(keys -> {
+          if (describe(id, keys).filter(Inspector::isService).isEmpty()) {
+            return CompletableFuture.completedFuture(keys);
+          }
+          return Reads.ranges(client, List.of(KeyRange.prefix(id.name() + "/")), keys.revision())
+              .thenApply(all -> keys.with(List.copyOf(all.all().values()), all.isComplete()));
+        });
   }
 
   private static boolean isService(Recipe recipe) {

@@ -72,28 +72,25 @@ final class Jobs {
         .txn()
         .then(Op.get(job.live()), Op.get(job.history()))
         .commit()
-        .thenApply(
-            keys -> {
-              List<KeyValue> all = keys.get(0).kvs();
-              List<HistoryLine> lines = HistoryLine.of(job, keys.get(1).kvs());
-              int missed =
-                  (int)
-                      lines.stream()
-                          .takeWhile(line -> line.outcome() == JobRecord.Outcome.MISSED)
-                          .count();
-              List<HistoryLine> kept =
-                  isDetail ? lines : lines.stream().limit(missed + 1L).toList();
-              return JobView.of(job, all)
-                  .map(
-                      view ->
-                          new Recipe.Job(
-                              id,
-                              view,
-                              JobCondition.of(view, lines, now),
-                              kept,
-                              participants(job, all),
-                              keys.revision()));
-            });
+        .thenApply(keys -> {
+          List<KeyValue> all = keys.get(0).kvs();
+          List<HistoryLine> lines = HistoryLine.of(job, keys.get(1).kvs());
+          int missed =
+              (int)
+                  lines.stream()
+                      .takeWhile(line -> line.outcome() == JobRecord.Outcome.MISSED)
+                      .count();
+          List<HistoryLine> kept = isDetail ? lines : lines.stream().limit(missed + 1L).toList();
+          return JobView.of(job, all)
+              .map(view ->
+                  new Recipe.Job(
+                      id,
+                      view,
+                      JobCondition.of(view, lines, now),
+                      kept,
+                      participants(job, all),
+                      keys.revision()));
+        });
   }
 
   private static List<Participant> participants(JobKeys job, List<KeyValue> live) {
@@ -107,16 +104,12 @@ final class Jobs {
           JobView.of(job, Stream.concat(state.stream(), Stream.of(kv)).toList()).orElseThrow();
       alone
           .runningOn()
-          .ifPresent(
-              name ->
-                  all.add(
-                      Participant.instance(kv, name, Participant.Role.HOLDER, Optional.empty())));
+          .ifPresent(name ->
+              all.add(Participant.instance(kv, name, Participant.Role.HOLDER, Optional.empty())));
       alone
           .instances()
-          .forEach(
-              name ->
-                  all.add(
-                      Participant.instance(kv, name, Participant.Role.MEMBER, Optional.empty())));
+          .forEach(name ->
+              all.add(Participant.instance(kv, name, Participant.Role.MEMBER, Optional.empty())));
     }
     all.sort(Comparator.comparingLong(Participant::token));
     return List.copyOf(all);

@@ -57,10 +57,8 @@ final class Lines {
     String name = folder.substring(0, folder.length() - 1);
     boolean hasNotes =
         keys.values().stream()
-            .anyMatch(
-                kv ->
-                    RecipeKeys.isContender(folder, kv)
-                        && Note.writtenWith(name, kv, keys).isPresent());
+            .anyMatch(kv ->
+                RecipeKeys.isContender(folder, kv) && Note.writtenWith(name, kv, keys).isPresent());
     return hasNotes == (id.shape() == Shape.LINE);
   }
 
@@ -101,10 +99,9 @@ final class Lines {
   private boolean isPartOfQueue() {
     return id.shape() == Shape.LINE
         && QueueKeys.sessionFolder(id.name() + "/")
-            .filter(
-                folder ->
-                    firstKeys().stream()
-                        .allMatch(kv -> folder.part().canHold(kv) && note(kv).isEmpty()))
+            .filter(folder ->
+                firstKeys().stream()
+                    .allMatch(kv -> folder.part().canHold(kv) && note(kv).isEmpty()))
             .isPresent();
   }
 
@@ -178,10 +175,9 @@ final class Lines {
     ServiceKeys service = new ServiceKeys(Bytes.of(folder));
     return keys.values().stream()
         .filter(kv -> kv.key().startsWith(Bytes.of(folder)))
-        .filter(
-            kv ->
-                !service.isOfAnotherRecipe(
-                    kv, Optional.ofNullable(keys.get(Note.keyFor(kv.key()))).flatMap(Note::of)))
+        .filter(kv ->
+            !service.isOfAnotherRecipe(
+                kv, Optional.ofNullable(keys.get(Note.keyFor(kv.key()))).flatMap(Note::of)))
         .filter(kv -> !RecipeKeys.isContender(folder, kv))
         .sorted(Comparator.comparing(KeyValue::key))
         .map(kv -> participant(new Request(List.of(kv)), Role.MEMBER, "", 1))

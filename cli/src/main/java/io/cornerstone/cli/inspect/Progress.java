@@ -100,13 +100,12 @@ public record Progress(
             .toList();
     return runs.stream()
         .findFirst()
-        .map(
-            first ->
-                new WorkProblem(
-                    Kind.STUCK,
-                    Optional.of(first.timedOutAt()),
-                    runs.stream().map(run -> label(run.itemId())).distinct().toList(),
-                    runs.stream().map(StuckRun::worker).distinct().toList()));
+        .map(first ->
+            new WorkProblem(
+                Kind.STUCK,
+                Optional.of(first.timedOutAt()),
+                runs.stream().map(run -> label(run.itemId())).distinct().toList(),
+                runs.stream().map(StuckRun::worker).distinct().toList()));
   }
 
   /** Finds the running timers whose next due times lie before a limit. */
@@ -120,13 +119,12 @@ public record Progress(
     return ids.stream()
         .map(times::get)
         .min(Comparator.naturalOrder())
-        .map(
-            since ->
-                new WorkProblem(
-                    Kind.OVERRUNNING,
-                    Optional.of(since),
-                    ids.stream().map(Progress::label).toList(),
-                    names(runs)));
+        .map(since ->
+            new WorkProblem(
+                Kind.OVERRUNNING,
+                Optional.of(since),
+                ids.stream().map(Progress::label).toList(),
+                names(runs)));
   }
 
   private static Optional<WorkProblem> suspects(Facts facts) {

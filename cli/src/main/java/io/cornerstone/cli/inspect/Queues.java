@@ -87,26 +87,24 @@ final class Queues {
         .txn()
         .then(reads)
         .commit()
-        .thenCompose(
-            found -> {
-              var inReady = ready.in(found);
-              var inLater = later.in(found);
-              var inDead = dead.in(found);
-              var front =
-                  new FrontItems(client, layout, Set.copyOf(taken), revision)
-                      .read(layout.allReady().key());
-              var nextRuns = RunningTimers.nextRuns(client, layout, participants, revision);
-              var retry = nextRetry(client, layout, found.get(0).kvs());
-              return CompletableFuture.allOf(inReady, inLater, inDead, front, nextRuns, retry)
-                  .thenApply(
-                      done ->
-                          describe(
-                              new Counts(inReady.join(), inLater.join(), inDead.join()),
-                              DueItems.of(layout, found.get(1)),
-                              front.join(),
-                              nextRuns.join(),
-                              retry.join()));
-            });
+        .thenCompose(found -> {
+          var inReady = ready.in(found);
+          var inLater = later.in(found);
+          var inDead = dead.in(found);
+          var front =
+              new FrontItems(client, layout, Set.copyOf(taken), revision)
+                  .read(layout.allReady().key());
+          var nextRuns = RunningTimers.nextRuns(client, layout, participants, revision);
+          var retry = nextRetry(client, layout, found.get(0).kvs());
+          return CompletableFuture.allOf(inReady, inLater, inDead, front, nextRuns, retry)
+              .thenApply(done ->
+                  describe(
+                      new Counts(inReady.join(), inLater.join(), inDead.join()),
+                      DueItems.of(layout, found.get(1)),
+                      front.join(),
+                      nextRuns.join(),
+                      retry.join()));
+        });
   }
 
   private static CompletableFuture<Optional<Recipe.Retry>> nextRetry(
@@ -118,12 +116,11 @@ final class Queues {
         return client
             .kv()
             .get(layout.lastError(failed.get().id()))
-            .thenApply(
-                found ->
-                    found
-                        .first()
-                        .flatMap(error -> FailureFormat.decode(error.value()))
-                        .map(failure -> new Recipe.Retry(dueAt, failure)));
+            .thenApply(found ->
+                found
+                    .first()
+                    .flatMap(error -> FailureFormat.decode(error.value()))
+                    .map(failure -> new Recipe.Retry(dueAt, failure)));
       }
     }
     return CompletableFuture.completedFuture(Optional.empty());

@@ -71,11 +71,10 @@ final class Reads {
     List<KeyRange> all = new ArrayList<>(needed);
     all.addAll(optional);
     return ranges(client, all, revision)
-        .exceptionallyCompose(
-            failure ->
-                isDenied(failure)
-                    ? ranges(client, needed, revision)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            isDenied(failure)
+                ? ranges(client, needed, revision)
+                : CompletableFuture.failedFuture(failure));
   }
 
   static CompletableFuture<Keys> ranges(Client client, List<KeyRange> ranges, long revision) {
@@ -84,18 +83,17 @@ final class Reads {
         .txn()
         .then(ranges.stream().map(range -> Op.get(range, first)).toList())
         .commit()
-        .thenCompose(
-            found -> {
-              CompletableFuture<Keys> keys =
-                  CompletableFuture.completedFuture(
-                      new Keys(Map.of(), true, revision == 0 ? found.revision() : revision));
-              for (int i = 0; i < ranges.size(); i++) {
-                KeyRange range = ranges.get(i);
-                GetResult page = found.get(i);
-                keys = keys.thenCompose(sofar -> rest(client, range, page, sofar, PAGES_MAX));
-              }
-              return keys;
-            });
+        .thenCompose(found -> {
+          CompletableFuture<Keys> keys =
+              CompletableFuture.completedFuture(
+                  new Keys(Map.of(), true, revision == 0 ? found.revision() : revision));
+          for (int i = 0; i < ranges.size(); i++) {
+            KeyRange range = ranges.get(i);
+            GetResult page = found.get(i);
+            keys = keys.thenCompose(sofar -> rest(client, range, page, sofar, PAGES_MAX));
+          }
+          return keys;
+        });
   }
 
   private static CompletableFuture<Keys> rest(

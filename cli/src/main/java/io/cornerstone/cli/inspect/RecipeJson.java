@@ -129,14 +129,13 @@ public final class RecipeJson {
     addTime(json, "itemPutAt", one.itemId().flatMap(ItemIds::putTime));
     addText(json, "timer", one.itemId().flatMap(TimerKeys::keyOf).orElse(""));
     one.releaseRequest()
-        .ifPresent(
-            request -> {
-              JsonObject asked = new JsonObject();
-              asked.addProperty("reason", request.reason());
-              asked.addProperty("graceMillis", request.grace().toMillis());
-              asked.addProperty("forced", one.isForced());
-              json.add("releaseRequest", asked);
-            });
+        .ifPresent(request -> {
+          JsonObject asked = new JsonObject();
+          asked.addProperty("reason", request.reason());
+          asked.addProperty("graceMillis", request.grace().toMillis());
+          asked.addProperty("forced", one.isForced());
+          json.add("releaseRequest", asked);
+        });
     return json;
   }
 

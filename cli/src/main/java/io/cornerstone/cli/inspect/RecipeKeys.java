@@ -85,10 +85,9 @@ public final class RecipeKeys {
     RecipeId line = line(folder.substring(0, folder.length() - 1));
     return readWriteLockOf(folder)
         .map(lock -> List.of(new RecipeId(Shape.READ_WRITE, lock), line))
-        .or(
-            () ->
-                QueueKeys.sessionFolder(folder)
-                    .map(found -> List.of(new RecipeId(Shape.QUEUE, found.queue()), line)))
+        .or(() ->
+            QueueKeys.sessionFolder(folder)
+                .map(found -> List.of(new RecipeId(Shape.QUEUE, found.queue()), line)))
         .orElse(List.of(line));
   }
 
@@ -117,15 +116,13 @@ public final class RecipeKeys {
         .or(() -> before(name, RELEASE).map(recipe -> "requests to release " + recipe))
         .or(() -> before(name, TimerKeys.SUFFIX + "/").map(recipe -> "the timers " + recipe))
         .or(() -> before(name, FORCE).map(recipe -> "forced releases of " + recipe))
-        .or(
-            () ->
-                Optional.of("state and history of scheduled jobs")
-                    .filter(text -> name.endsWith(JobKeys.ROOT)))
-        .or(
-            () ->
-                PartitionKeys.nameOf(folder)
-                    .filter(recipe -> name.indexOf('/', recipe.length()) == name.length() - 1)
-                    .map(recipe -> "members, owners and checkpoints of the partitions " + recipe));
+        .or(() ->
+            Optional.of("state and history of scheduled jobs")
+                .filter(text -> name.endsWith(JobKeys.ROOT)))
+        .or(() ->
+            PartitionKeys.nameOf(folder)
+                .filter(recipe -> name.indexOf('/', recipe.length()) == name.length() - 1)
+                .map(recipe -> "members, owners and checkpoints of the partitions " + recipe));
   }
 
   /** Whether a key lies directly in a folder and is attached to the lease in its name. */

@@ -37,21 +37,20 @@ final class RunningTimers {
         .txn()
         .then(ids.stream().map(id -> Op.get(layout.content(id), then)).toList())
         .commit()
-        .thenApply(
-            found -> {
-              Map<String, Instant> times = new HashMap<>();
-              for (int i = 0; i < ids.size(); i++) {
-                String id = ids.get(i);
-                Instant joined = runs.get(i).requestedAt().orElse(Instant.MIN);
-                found
-                    .get(i)
-                    .first()
-                    .flatMap(kv -> TimerState.decode(kv.value()))
-                    .flatMap(state -> nextRun(state, joined))
-                    .ifPresent(time -> times.put(id, time));
-              }
-              return times;
-            });
+        .thenApply(found -> {
+          Map<String, Instant> times = new HashMap<>();
+          for (int i = 0; i < ids.size(); i++) {
+            String id = ids.get(i);
+            Instant joined = runs.get(i).requestedAt().orElse(Instant.MIN);
+            found
+                .get(i)
+                .first()
+                .flatMap(kv -> TimerState.decode(kv.value()))
+                .flatMap(state -> nextRun(state, joined))
+                .ifPresent(time -> times.put(id, time));
+          }
+          return times;
+        });
   }
 
   /**

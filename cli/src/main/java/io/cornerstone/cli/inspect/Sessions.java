@@ -73,11 +73,10 @@ final class Sessions {
 
   private static <T> CompletableFuture<Optional<T>> unlessDenied(CompletableFuture<T> call) {
     return call.thenApply(Optional::of)
-        .exceptionallyCompose(
-            failure ->
-                Reads.isDenied(failure)
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Reads.isDenied(failure)
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : CompletableFuture.failedFuture(failure));
   }
 
   /** The sessions with an id after {@code after}, in the order of their ids. */
@@ -102,13 +101,12 @@ final class Sessions {
   private List<LeaseId> allLeases() {
     return await(unlessDenied(client.leases().list()))
         .map(all -> all.leases())
-        .orElseGet(
-            () ->
-                listed().stream()
-                    .flatMap(recipe -> recipe.participants().stream())
-                    .map(Participant::session)
-                    .distinct()
-                    .toList());
+        .orElseGet(() ->
+            listed().stream()
+                .flatMap(recipe -> recipe.participants().stream())
+                .map(Participant::session)
+                .distinct()
+                .toList());
   }
 
   Page<SessionView> one(LeaseId lease, int recipesMax) {
@@ -133,15 +131,14 @@ final class Sessions {
     }
     TimeToLiveResult time = withKeys.orElseGet(() -> await(client.leases().timeToLive(lease)));
     return time.remaining()
-        .map(
-            remaining ->
-                new SessionView(
-                    lease,
-                    places.stream().flatMap(at -> at.participant().identity().stream()).findFirst(),
-                    time.granted(),
-                    remaining,
-                    List.copyOf(places),
-                    withKeys.isPresent() ? ids.size() <= recipesMax : isListComplete));
+        .map(remaining ->
+            new SessionView(
+                lease,
+                places.stream().flatMap(at -> at.participant().identity().stream()).findFirst(),
+                time.granted(),
+                remaining,
+                List.copyOf(places),
+                withKeys.isPresent() ? ids.size() <= recipesMax : isListComplete));
   }
 
   private List<RecipeId> recipesOf(TimeToLiveResult lease) {

@@ -48,14 +48,12 @@ final class SharedWork {
             Op.get(layout.checkpoints(), GetOptions.DEFAULT.withCountOnly()),
             Op.get(layout.failures(), GetOptions.DEFAULT.withLimit(PartitionKeys.COUNT_MAX)))
         .commit()
-        .thenApply(
-            found ->
-                partitions(
-                    id,
-                    Stream.concat(found.get(0).kvs().stream(), found.get(2).kvs().stream())
-                        .toList(),
-                    found.get(1).count(),
-                    found.revision()));
+        .thenApply(found ->
+            partitions(
+                id,
+                Stream.concat(found.get(0).kvs().stream(), found.get(2).kvs().stream()).toList(),
+                found.get(1).count(),
+                found.revision()));
   }
 
   /** Empty without members, owners and checkpoints. Pure. */
@@ -130,19 +128,17 @@ final class SharedWork {
     return client
         .kv()
         .get(LimiterState.key(id.name()))
-        .thenApply(
-            found ->
-                found
-                    .first()
-                    .flatMap(kv -> LimiterState.decode(kv.value()))
-                    .map(
-                        state ->
-                            new Recipe.Limiter(
-                                id,
-                                state.rate(),
-                                state.available(clock.instant()),
-                                Instant.EPOCH.plusNanos(state.writtenNanos()),
-                                found.revision())));
+        .thenApply(found ->
+            found
+                .first()
+                .flatMap(kv -> LimiterState.decode(kv.value()))
+                .map(state ->
+                    new Recipe.Limiter(
+                        id,
+                        state.rate(),
+                        state.available(clock.instant()),
+                        Instant.EPOCH.plusNanos(state.writtenNanos()),
+                        found.revision())));
   }
 
   static CompletableFuture<Optional<Recipe>> once(Client client, RecipeId id) {
@@ -150,19 +146,17 @@ final class SharedWork {
     return client
         .kv()
         .get(OnceRecord.key(id.name()))
-        .thenCompose(
-            found -> {
-              Optional<OnceRecord> completion =
-                  found.first().flatMap(kv -> OnceRecord.decode(kv.value()));
-              return Reads.line(client, lock, found.revision())
-                  .thenApply(
-                      keys ->
-                          once(
-                              id,
-                              completion,
-                              Lines.describe(lock, keys, List.of(RecipeKind.LOCK)),
-                              keys.revision()));
-            });
+        .thenCompose(found -> {
+          Optional<OnceRecord> completion =
+              found.first().flatMap(kv -> OnceRecord.decode(kv.value()));
+          return Reads.line(client, lock, found.revision())
+              .thenApply(keys ->
+                  once(
+                      id,
+                      completion,
+                      Lines.describe(lock, keys, List.of(RecipeKind.LOCK)),
+                      keys.revision()));
+        });
   }
 
   private static Optional<Recipe> once(

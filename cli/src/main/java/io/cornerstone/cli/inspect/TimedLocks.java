@@ -28,10 +28,9 @@ final class TimedLocks {
   static Optional<Recipe.Line> describe(RecipeId id, Reads.Keys keys) {
     return Optional.ofNullable(keys.all().get(Bytes.of(id.name())))
         .filter(kv -> !kv.lease().isNone() && VALUE.matcher(kv.value().utf8()).matches())
-        .map(
-            kv ->
-                new Recipe.Line(
-                    id, List.of(RecipeKind.LOCK), List.of(holder(kv)), 0, true, keys.revision()));
+        .map(kv ->
+            new Recipe.Line(
+                id, List.of(RecipeKind.LOCK), List.of(holder(kv)), 0, true, keys.revision()));
   }
 
   private static Participant holder(KeyValue kv) {

@@ -59,15 +59,14 @@ public final class Timeline {
 
   /** Empty while nobody takes part. */
   public Optional<Recipe.Line> current() {
-    return line.map(
-        now ->
-            new Recipe.Line(
-                id,
-                now.kinds(),
-                now.participants().stream().map(this::withTime).toList(),
-                now.permits(),
-                isComplete(),
-                revision));
+    return line.map(now ->
+        new Recipe.Line(
+            id,
+            now.kinds(),
+            now.participants().stream().map(this::withTime).toList(),
+            now.permits(),
+            isComplete(),
+            revision));
   }
 
   /** Whether the recipe has grown too much. The timeline then ignores new keys for good. */

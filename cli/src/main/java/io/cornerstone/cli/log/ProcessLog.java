@@ -114,13 +114,12 @@ public final class ProcessLog {
   }
 
   private static Executor housekeeper() {
-    return Executors.newSingleThreadExecutor(
-        task -> {
-          final Thread thread = Executors.defaultThreadFactory().newThread(task);
-          thread.setName("log-backups");
-          thread.setDaemon(true);
-          return thread;
-        });
+    return Executors.newSingleThreadExecutor(task -> {
+      final Thread thread = Executors.defaultThreadFactory().newThread(task);
+      thread.setName("log-backups");
+      thread.setDaemon(true);
+      return thread;
+    });
   }
 
   /** Returns the log of the process; null if it was not started. */
@@ -178,11 +177,10 @@ public final class ProcessLog {
     if (writer == null) {
       print(new LogLine(level, wallMillis, caller, message.get(), failure));
     } else {
-      writer.execute(
-          () -> {
-            printDropped(writer.takeDropped());
-            print(new LogLine(level, wallMillis, caller, message.get(), failure));
-          });
+      writer.execute(() -> {
+        printDropped(writer.takeDropped());
+        print(new LogLine(level, wallMillis, caller, message.get(), failure));
+      });
     }
   }
 

@@ -219,12 +219,11 @@ public final class ProxyConfig {
     checkDuration("the ping interval", interval);
     checkDuration("the ping timeout", timeout);
     check(interval.isZero() || !timeout.isZero(), "the ping timeout must be positive");
-    return with(
-        changed -> {
-          changed.pingInterval = interval;
-          changed.pingTimeout = timeout;
-          changed.pingsWithoutCalls = withoutCalls;
-        });
+    return with(changed -> {
+      changed.pingInterval = interval;
+      changed.pingTimeout = timeout;
+      changed.pingsWithoutCalls = withoutCalls;
+    });
   }
 
   /**
@@ -238,11 +237,10 @@ public final class ProxyConfig {
     check(
         ttl.toSeconds() >= 1 && ttl.compareTo(DURATION_MAX) <= 0,
         "invalid resolver-ttl " + ttl.toSeconds());
-    return with(
-        changed -> {
-          changed.resolverPrefix = prefix;
-          changed.resolverTtl = ttl;
-        });
+    return with(changed -> {
+      changed.resolverPrefix = prefix;
+      changed.resolverTtl = ttl;
+    });
   }
 
   /**

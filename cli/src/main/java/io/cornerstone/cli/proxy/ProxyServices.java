@@ -162,11 +162,8 @@ final class ProxyServices {
       ServerServiceDefinition.Builder definition =
           ServerServiceDefinition.builder(service.getName());
       service.getMethods().stream()
-          .map(
-              method ->
-                  method.getType().clientSendsOneMessage()
-                      ? Wire.raw(method)
-                      : Wire.lenient(method))
+          .map(method ->
+              method.getType().clientSendsOneMessage() ? Wire.raw(method) : Wire.lenient(method))
           .forEach(method -> definition.addMethod(method, handler(method)));
       definitions.add(
           ServerInterceptors.intercept(

@@ -196,11 +196,9 @@ final class Bootstrap {
         settings
             .proxy()
             .map(url -> URI.create(Endpoints.withoutUserInfo(url.toString())))
-            .map(
-                url ->
-                    new InetSocketAddress(
-                        Endpoints.requireHost(url),
-                        Endpoints.port(url) < 0 ? 80 : Endpoints.port(url)))
+            .map(url ->
+                new InetSocketAddress(
+                    Endpoints.requireHost(url), Endpoints.port(url) < 0 ? 80 : Endpoints.port(url)))
             .map(address -> new Proxy(Proxy.Type.HTTP, address))
             .orElse(Proxy.NO_PROXY);
     return new V2Client(settings.url().orElseThrow(), files, proxy, settings.requestTimeout());

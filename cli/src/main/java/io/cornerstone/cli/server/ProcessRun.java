@@ -176,10 +176,9 @@ final class ProcessRun {
   private void scheduleHousekeeping() {
     housekeeping.schedule(
         JvmDefaults::returnUnusedHeap, HOUSEKEEPING_DELAY.toMillis(), TimeUnit.MILLISECONDS);
-    archive.ifPresent(
-        wanted ->
-            housekeeping.schedule(
-                wanted::makeQuietly, HOUSEKEEPING_DELAY.toMillis(), TimeUnit.MILLISECONDS));
+    archive.ifPresent(wanted ->
+        housekeeping.schedule(
+            wanted::makeQuietly, HOUSEKEEPING_DELAY.toMillis(), TimeUnit.MILLISECONDS));
   }
 
   private static void reportTraffic(String traffic, URI url) {

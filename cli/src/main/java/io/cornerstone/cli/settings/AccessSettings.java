@@ -99,11 +99,9 @@ public final class AccessSettings {
         ? jwt
         : jwt.withTtl(
             GoDuration.parse(ttl)
-                .orElseThrow(
-                    () ->
-                        invalid(
-                            "ttl must be a duration like 1h30m or 5m"
-                                + GoDuration.limitHint(ttl))));
+                .orElseThrow(() ->
+                    invalid(
+                        "ttl must be a duration like 1h30m or 5m" + GoDuration.limitHint(ttl))));
   }
 
   private static Path path(String text) {

@@ -71,13 +71,12 @@ public final class Features {
     }
     Map<Feature, Boolean> gates = values.get(OtherFlags.FEATURE_GATES);
     OtherFlags.switches()
-        .forEach(
-            (feature, flag) -> {
-              if (values.isGiven(flag)) {
-                rejectBoth(feature, flag, gates);
-                all.put(feature, values.get(flag));
-              }
-            });
+        .forEach((feature, flag) -> {
+          if (values.isGiven(flag)) {
+            rejectBoth(feature, flag, gates);
+            all.put(feature, values.get(flag));
+          }
+        });
     all.putAll(gates);
     check(all);
     return all;
@@ -89,10 +88,9 @@ public final class Features {
         .filter(gate -> gate.getValue() != gate.getKey().isOnByDefault())
         .map(Map.Entry::getKey)
         .filter(feature -> !feature.whyWithoutEffect().isEmpty())
-        .map(
-            feature ->
-                "feature gate %s has no effect: %s"
-                    .formatted(feature.gate(), feature.whyWithoutEffect()))
+        .map(feature ->
+            "feature gate %s has no effect: %s"
+                .formatted(feature.gate(), feature.whyWithoutEffect()))
         .toList();
   }
 

@@ -75,12 +75,11 @@ final class MaintenanceSettings {
     }
     return GoDuration.parse(text)
         .filter(length -> !length.isNegative())
-        .orElseThrow(
-            () ->
-                bad(
-                    text,
-                    "must be a number of hours, or a duration like 1h30m or 5m"
-                        + GoDuration.limitHint(text)));
+        .orElseThrow(() ->
+            bad(
+                text,
+                "must be a number of hours, or a duration like 1h30m or 5m"
+                    + GoDuration.limitHint(text)));
   }
 
   private static BadUsageException bad(String text, String reason) {

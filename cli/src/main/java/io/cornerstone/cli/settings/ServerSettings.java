@@ -194,11 +194,10 @@ public final class ServerSettings {
     return !values.isGiven(ClusterFlags.INITIAL_ADVERTISE_PEER_URLS)
         && "0.0.0.0".equals(Endpoints.host(listening))
         && own.stream()
-            .allMatch(
-                url ->
-                    url.getScheme().equals(listening.getScheme())
-                        && Endpoints.port(url) == Endpoints.port(listening)
-                        && isThisMachine(Endpoints.requireHost(url)));
+            .allMatch(url ->
+                url.getScheme().equals(listening.getScheme())
+                    && Endpoints.port(url) == Endpoints.port(listening)
+                    && isThisMachine(Endpoints.requireHost(url)));
   }
 
   private static boolean isThisMachine(String host) {

@@ -46,23 +46,19 @@ final class BasicLogins {
     AuthenticateRequest credentials = parse(header);
     String key = hash(credentials.toByteArray());
     CompletableFuture<String> login = login(key, credentials);
-    return login.thenCompose(
-        token -> {
-          Optional<Caller> current =
-              caller(token)
-                  .filter(
-                      caller ->
-                          caller.identity().authRevision() >= host.member().access().revision());
-          if (current.isPresent()) {
-            return CompletableFuture.completedFuture(current.get());
-          }
-          forget(key, login);
-          return login(key, credentials)
-              .thenApply(
-                  fresh ->
-                      caller(fresh)
-                          .orElseThrow(() -> new RefusedException(EtcdError.INVALID_AUTH_TOKEN)));
-        });
+    return login.thenCompose(token -> {
+      Optional<Caller> current =
+          caller(token)
+              .filter(
+                  caller -> caller.identity().authRevision() >= host.member().access().revision());
+      if (current.isPresent()) {
+        return CompletableFuture.completedFuture(current.get());
+      }
+      forget(key, login);
+      return login(key, credentials)
+          .thenApply(fresh ->
+              caller(fresh).orElseThrow(() -> new RefusedException(EtcdError.INVALID_AUTH_TOKEN)));
+    });
   }
 
   private Optional<Caller> caller(String token) {
@@ -81,15 +77,14 @@ final class BasicLogins {
     }
     var unused =
         LocalCall.run(host, AuthGrpc.getAuthenticateMethod(), credentials, "")
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure == null) {
-                    login.complete(response.getToken());
-                  } else {
-                    forget(key, login);
-                    login.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              if (failure == null) {
+                login.complete(response.getToken());
+              } else {
+                forget(key, login);
+                login.completeExceptionally(failure);
+              }
+            });
     return login;
   }
 

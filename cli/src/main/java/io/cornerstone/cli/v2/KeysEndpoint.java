@@ -90,15 +90,14 @@ final class KeysEndpoint {
       var unused =
           CompletableFuture.supplyAsync(this::due, reader)
               .thenCompose(this::remove)
-              .whenComplete(
-                  (count, failure) -> {
-                    isExpiring.set(false);
-                    if (failure != null) {
-                      log.debug("v2 expiry postponed", failure);
-                    } else if (count > 0) {
-                      expire();
-                    }
-                  });
+              .whenComplete((count, failure) -> {
+                isExpiring.set(false);
+                if (failure != null) {
+                  log.debug("v2 expiry postponed", failure);
+                } else if (count > 0) {
+                  expire();
+                }
+              });
     }
   }
 
@@ -117,11 +116,10 @@ final class KeysEndpoint {
   private CompletableFuture<Integer> remove(List<Write> due) {
     CompletableFuture<?>[] results =
         due.stream()
-            .map(
-                write ->
-                    writes
-                        .submit(write, Caller.SERVER)
-                        .thenAccept(change -> change.ifPresent(any -> stats.expired())))
+            .map(write ->
+                writes
+                    .submit(write, Caller.SERVER)
+                    .thenAccept(change -> change.ifPresent(any -> stats.expired())))
             .toArray(CompletableFuture<?>[]::new);
     return CompletableFuture.allOf(results).thenApply(done -> results.length);
   }

@@ -80,12 +80,11 @@ final class KeysRequest {
             Write.Option.RECURSIVE,
             "refresh",
             Write.Option.REFRESH)
-        .forEach(
-            (name, option) -> {
-              if (has(name)) {
-                options.add(option);
-              }
-            });
+        .forEach((name, option) -> {
+          if (has(name)) {
+            options.add(option);
+          }
+        });
     if (method.equals("POST")) {
       options.add(Write.Option.IN_ORDER);
     }

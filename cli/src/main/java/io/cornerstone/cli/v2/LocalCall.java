@@ -47,13 +47,12 @@ final class LocalCall<Q, R> extends ServerCall<Q, R> {
     }
     LocalCall<Q, R> call = new LocalCall<>(definition.getMethodDescriptor());
     // The current thread may have the context, and hence the identity, of another call.
-    Context.ROOT.run(
-        () -> {
-          Listener<Q> listener = definition.getServerCallHandler().startCall(call, headers);
-          listener.onMessage(request);
-          listener.onHalfClose();
-          var unused = call.result.whenComplete((done, failure) -> listener.onComplete());
-        });
+    Context.ROOT.run(() -> {
+      Listener<Q> listener = definition.getServerCallHandler().startCall(call, headers);
+      listener.onMessage(request);
+      listener.onHalfClose();
+      var unused = call.result.whenComplete((done, failure) -> listener.onComplete());
+    });
     return call.result;
   }
 

@@ -180,13 +180,11 @@ final class LongPolls {
   }
 
   private void awaitClient(Poll poll) {
-    poll.call.whenWritable(
-        () ->
-            thread.execute(
-                () -> {
-                  poll.burstChars = 0;
-                  wake();
-                }));
+    poll.call.whenWritable(() ->
+        thread.execute(() -> {
+          poll.burstChars = 0;
+          wake();
+        }));
   }
 
   private String text(Tree tree, long index) {

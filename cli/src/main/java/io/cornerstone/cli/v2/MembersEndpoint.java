@@ -65,13 +65,12 @@ final class MembersEndpoint {
           call, 415, "Bad Content-Type " + call.mediaType() + ", accept application/json");
     } else {
       return change(call, id, caller.token())
-          .handle(
-              (done, failure) -> {
-                if (failure != null) {
-                  fail(call, id, Completions.unwrap(failure));
-                }
-                return true;
-              });
+          .handle((done, failure) -> {
+            if (failure != null) {
+              fail(call, id, Completions.unwrap(failure));
+            }
+            return true;
+          });
     }
     return Replies.SENT;
   }

@@ -38,9 +38,8 @@ final class Stats {
 
   /** Returns the result of an operation after it was counted. */
   <T> CompletableFuture<T> counted(String operation, CompletableFuture<T> result) {
-    return result.whenComplete(
-        (done, failure) ->
-            counts.merge(operation + (failure == null ? "Success" : "Fail"), 1L, Long::sum));
+    return result.whenComplete((done, failure) ->
+        counts.merge(operation + (failure == null ? "Success" : "Fail"), 1L, Long::sum));
   }
 
   void expired() {

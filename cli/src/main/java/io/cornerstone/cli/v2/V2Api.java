@@ -155,13 +155,12 @@ public final class V2Api implements HttpExtension {
         CompletableFuture.completedFuture(call.header("Authorization"))
             .thenCompose(this::identify)
             .thenCompose(caller -> handler.handle(call, caller))
-            .whenComplete(
-                (done, failure) -> {
-                  room.release(bytes);
-                  if (failure != null) {
-                    replies.fail(call, failure);
-                  }
-                });
+            .whenComplete((done, failure) -> {
+              room.release(bytes);
+              if (failure != null) {
+                replies.fail(call, failure);
+              }
+            });
   }
 
   /** A login completes on the apply thread, which must not run the handler. */

@@ -225,9 +225,8 @@ final class WriteLoop {
     return caller.equals(Caller.SERVER)
         ? member
             .propose(CommandKind.TXN, txn, Identity.SERVER)
-            .thenApply(
-                outcome ->
-                    outcome.response() instanceof TxnResponse response && response.getSucceeded())
+            .thenApply(outcome ->
+                outcome.response() instanceof TxnResponse response && response.getSucceeded())
         : LocalCall.run(host, KVGrpc.getTxnMethod(), txn, caller.token())
             .thenApply(TxnResponse::getSucceeded);
   }

@@ -128,13 +128,12 @@ class RegistryDiscoveryIT {
   void retriesWithGrowingPauses() {
     List<Duration> pauses = new CopyOnWriteArrayList<>();
     RegistryDiscovery discovery =
-        new RegistryDiscovery(
-            length -> {
-              pauses.add(length);
-              if (pauses.size() == 7) {
-                throw new IllegalStateException("enough");
-              }
-            });
+        new RegistryDiscovery(length -> {
+          pauses.add(length);
+          if (pauses.size() == 7) {
+            throw new IllegalStateException("enough");
+          }
+        });
     RegistrySettings settings = RegistrySettings.of(List.of("127.0.0.1:1"), "t");
     assertThatThrownBy(() -> discovery.join(settings, 1, "m=http://127.0.0.1:1"))
         .hasMessage("enough");

@@ -19,14 +19,13 @@ class SrvDiscoveryTest {
 
   private final Map<String, List<SrvRecord>> records = new HashMap<>();
   private final SrvDiscovery discovery =
-      new SrvDiscovery(
-          name -> {
-            List<SrvRecord> found = records.get(name);
-            if (found == null) {
-              throw new UnknownHostException("no such name: " + name);
-            }
-            return found;
-          });
+      new SrvDiscovery(name -> {
+        List<SrvRecord> found = records.get(name);
+        if (found == null) {
+          throw new UnknownHostException("no such name: " + name);
+        }
+        return found;
+      });
 
   private static SrvRecord at(String host, int port) {
     return new SrvRecord(host, port);

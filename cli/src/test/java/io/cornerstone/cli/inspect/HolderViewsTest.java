@@ -32,11 +32,10 @@ class HolderViewsTest {
     Arrays.stream(observed)
         .forEach(revision -> times.put(revision, Instant.ofEpochSecond(revision)));
     HoldStarts starts =
-        new HoldStarts(
-            revision ->
-                revision < compacted
-                    ? Optional.empty()
-                    : Optional.of(Set.of(revision < takeOver ? 5L : 10L)));
+        new HoldStarts(revision ->
+            revision < compacted
+                ? Optional.empty()
+                : Optional.of(Set.of(revision < takeOver ? 5L : 10L)));
     return Optional.ofNullable(starts.of(lock, times).get(10L));
   }
 

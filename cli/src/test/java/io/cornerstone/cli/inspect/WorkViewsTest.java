@@ -163,13 +163,12 @@ class WorkViewsTest {
 
     assertThat(all.unowned()).containsExactly(6);
     assertThat(all.shares())
-        .map(
-            one ->
-                one.participant().instanceName().orElseThrow()
-                    + " ["
-                    + Phrases.ranges(one.owned())
-                    + "] "
-                    + Phrases.imbalance(all, one))
+        .map(one ->
+            one.participant().instanceName().orElseThrow()
+                + " ["
+                + Phrases.ranges(one.owned())
+                + "] "
+                + Phrases.imbalance(all, one))
         .containsExactly(
             "i1 [0-2, 4-5] hands over 1",
             "i2 [] stands by: its count is 9, not 7",

@@ -140,11 +140,10 @@ class ProcessLogTest {
     CountDownLatch isWriting = new CountDownLatch(1);
     CountDownLatch mayWrite = new CountDownLatch(1);
     LogThread thread = new LogThread();
-    thread.execute(
-        () -> {
-          isWriting.countDown();
-          awaitQuietly(mayWrite);
-        });
+    thread.execute(() -> {
+      isWriting.countDown();
+      awaitQuietly(mayWrite);
+    });
     awaitQuietly(isWriting);
     List<Integer> written = new ArrayList<>();
     for (int i = 0; i < LogThread.WAITING_MAX + 5; i++) {

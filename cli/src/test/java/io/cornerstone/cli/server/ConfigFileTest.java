@@ -296,14 +296,11 @@ class ConfigFileTest {
 
   @Test
   void reportsAFileThatCannotBeRead() {
-    assertThatThrownBy(
-            () ->
-                CommandLine.read(ServerFlags.table(), List.of("--config-file=/nope.yml"), Map.of()))
+    assertThatThrownBy(() ->
+            CommandLine.read(ServerFlags.table(), List.of("--config-file=/nope.yml"), Map.of()))
         .hasMessage("open /nope.yml: no such file or directory");
-    assertThatThrownBy(
-            () ->
-                CommandLine.read(
-                    ServerFlags.table(), List.of("--config-file=" + directory), Map.of()))
+    assertThatThrownBy(() ->
+            CommandLine.read(ServerFlags.table(), List.of("--config-file=" + directory), Map.of()))
         .isInstanceOf(BadUsageException.class)
         .hasMessageStartingWith("configuration file " + directory);
   }

@@ -172,23 +172,20 @@ class EmptyListPartsIT {
   private static Input inArguments(Map<String, String> settings, String list, Source source) {
     Map<String, String> variables = new LinkedHashMap<>();
     List<String> arguments = new ArrayList<>();
-    settings.forEach(
-        (name, value) -> {
-          if (source == Source.VARIABLE && name.equals(list)) {
-            variables.put(flag(name).variable(), value);
-          } else {
-            arguments.add("--" + name + "=" + value);
-          }
-        });
+    settings.forEach((name, value) -> {
+      if (source == Source.VARIABLE && name.equals(list)) {
+        variables.put(flag(name).variable(), value);
+      } else {
+        arguments.add("--" + name + "=" + value);
+      }
+    });
     return new Input(arguments, variables);
   }
 
   private Input inFile(Map<String, String> settings) throws IOException {
     List<String> lines = new ArrayList<>();
-    settings.forEach(
-        (name, value) ->
-            lines.add(
-                LINES.getOrDefault(name, name + ": %s").replace("%s", yaml(flag(name), value))));
+    settings.forEach((name, value) ->
+        lines.add(LINES.getOrDefault(name, name + ": %s").replace("%s", yaml(flag(name), value))));
     Path file = Files.write(directory.resolve("etcd.yml"), lines);
     return new Input(List.of("--config-file=" + file), Map.of());
   }

@@ -133,14 +133,13 @@ class LargeStoreIT {
               .setKey(key(number % keys))
               .setValue(value(number, valueBytes))
               .build(),
-          new Ended<PutResponse>(
-              failure -> {
-                nanos[number] = CLOCK.monotonicNanos() - began;
-                if (failure != null) {
-                  failed.set(failure);
-                }
-                free.release();
-              }));
+          new Ended<PutResponse>(failure -> {
+            nanos[number] = CLOCK.monotonicNanos() - began;
+            if (failure != null) {
+              failed.set(failure);
+            }
+            free.release();
+          }));
     }
     free.acquire(OUTSTANDING);
     assertThat(failed.get()).isNull();

@@ -82,9 +82,8 @@ final class SmallHeapInputIT {
       case "durations" -> {
         print(
             () -> ClientConfig.fromProperties(Map.of("call-timeout", "1".repeat(3_000_000) + "s")));
-        print(
-            () ->
-                ClientConfig.fromProperties(Map.of("call-timeout", "PT" + "0".repeat(100) + "1S")));
+        print(() ->
+            ClientConfig.fromProperties(Map.of("call-timeout", "PT" + "0".repeat(100) + "1S")));
       }
       case "number" -> {
         Files.writeString(file, "grpc-keepalive-timeout: 1." + "0".repeat(1_000_000));

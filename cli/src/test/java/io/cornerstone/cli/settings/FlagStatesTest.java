@@ -104,11 +104,10 @@ class FlagStatesTest {
     assertThat(values.given()).containsOnlyKeys(newName);
     assertThat(values.warnings())
         .containsExactly("flag --" + old.name() + " is deprecated, use --" + newName);
-    assertThatThrownBy(
-            () ->
-                read(
-                    "--" + old.name() + "=" + flag.defaultText(),
-                    "--" + newName + "=" + flag.defaultText()))
+    assertThatThrownBy(() ->
+            read(
+                "--" + old.name() + "=" + flag.defaultText(),
+                "--" + newName + "=" + flag.defaultText()))
         .isInstanceOf(BadUsageException.class)
         .hasMessage("both --%s and --%s are set, use --%s alone", old.name(), newName, newName);
   }

@@ -236,11 +236,9 @@ class ServerSettingsTest {
 
   @Test
   void rejectsAnInitialMemberWithoutAPort() {
-    assertThatThrownBy(
-            () ->
-                config(
-                    "--initial-cluster=default=http://h:0",
-                    "--initial-advertise-peer-urls=http://h:0"))
+    assertThatThrownBy(() ->
+            config(
+                "--initial-cluster=default=http://h:0", "--initial-advertise-peer-urls=http://h:0"))
         .isInstanceOf(BadUsageException.class)
         .hasMessage("initialMembers: http://h:0 must have a port");
   }

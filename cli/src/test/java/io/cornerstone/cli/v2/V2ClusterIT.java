@@ -48,17 +48,16 @@ class V2ClusterIT {
     FreePorts.some(count)
         .forEach(port -> members.put("m" + port, List.of(URI.create("http://127.0.0.1:" + port))));
     return members.entrySet().stream()
-        .map(
-            member ->
-                ServerConfig.DEFAULT
-                    .withName(member.getKey())
-                    .withCluster(ClusterConfig.DEFAULT.withInitialMembers(members))
-                    .withListeners(ListenerConfig.DEFAULT.withPeerUrls(member.getValue()))
-                    .withStorage(
-                        StorageConfig.DEFAULT
-                            .withDataDir(dir.resolve(member.getKey()))
-                            .withSnapshotCount(20)
-                            .withSnapshotCatchUpEntries(5)))
+        .map(member ->
+            ServerConfig.DEFAULT
+                .withName(member.getKey())
+                .withCluster(ClusterConfig.DEFAULT.withInitialMembers(members))
+                .withListeners(ListenerConfig.DEFAULT.withPeerUrls(member.getValue()))
+                .withStorage(
+                    StorageConfig.DEFAULT
+                        .withDataDir(dir.resolve(member.getKey()))
+                        .withSnapshotCount(20)
+                        .withSnapshotCatchUpEntries(5)))
         .toList();
   }
 

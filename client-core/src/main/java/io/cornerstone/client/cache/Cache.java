@@ -255,12 +255,11 @@ public final class Cache<V> implements AutoCloseable {
   /** Must hold the lock. The waiter is removed when the result is completed or cancelled. */
   private void addWaiter(Waiter<V> waiter, ClientFuture<?> result) {
     waiters.add(waiter);
-    result.whenComplete(
-        (answer, failure) -> {
-          synchronized (lock) {
-            waiters.remove(waiter);
-          }
-        });
+    result.whenComplete((answer, failure) -> {
+      synchronized (lock) {
+        waiters.remove(waiter);
+      }
+    });
   }
 
   private static <R> Runnable succeed(ClientFuture<R> result, R answer) {

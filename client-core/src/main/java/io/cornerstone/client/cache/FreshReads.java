@@ -101,23 +101,22 @@ final class FreshReads<V> {
     keyspace
         .kv()
         .get(scope, RangeDigest.REQUEST)
-        .whenComplete(
-            (found, failure) -> {
-              if (failure != null) {
-                result.completeExceptionally(failure);
-              } else {
-                RangeDigest digest = RangeDigest.of(scope, found);
-                long doubt = proof.doubtOfRead();
-                Predicate<CacheContent<V>> isCurrent =
-                    c ->
-                        proof.holds(doubt)
-                            && !content.isHistoryOver()
-                            && c.isCurrent(atStart, digest, isWhole);
-                if (!then.test(digest, isCurrent)) {
-                  proof.request(doubt, digest);
-                }
-              }
-            });
+        .whenComplete((found, failure) -> {
+          if (failure != null) {
+            result.completeExceptionally(failure);
+          } else {
+            RangeDigest digest = RangeDigest.of(scope, found);
+            long doubt = proof.doubtOfRead();
+            Predicate<CacheContent<V>> isCurrent =
+                c ->
+                    proof.holds(doubt)
+                        && !content.isHistoryOver()
+                        && c.isCurrent(atStart, digest, isWhole);
+            if (!then.test(digest, isCurrent)) {
+              proof.request(doubt, digest);
+            }
+          }
+        });
   }
 
   /** Fails a read that is not complete after the timeout. */

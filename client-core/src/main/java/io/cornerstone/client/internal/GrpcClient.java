@@ -281,14 +281,13 @@ public final class GrpcClient implements Client, LastingData.Source, CallBacklog
     ClientFuture<Diagnosis> future = new ClientFuture<>(callbacks);
     seams
         .loop()
-        .execute(
-            () -> {
-              if (transport.isClosed()) {
-                future.fail(new EtcdException(StatusCode.CANCELLED, null, "the client is closed"));
-              } else {
-                future.succeed(known());
-              }
-            });
+        .execute(() -> {
+          if (transport.isClosed()) {
+            future.fail(new EtcdException(StatusCode.CANCELLED, null, "the client is closed"));
+          } else {
+            future.succeed(known());
+          }
+        });
     return future;
   }
 
@@ -330,11 +329,10 @@ public final class GrpcClient implements Client, LastingData.Source, CallBacklog
     RUNNING.remove(this);
     seams
         .loop()
-        .execute(
-            () -> {
-              watches.close();
-              keeper.close();
-            });
+        .execute(() -> {
+          watches.close();
+          keeper.close();
+        });
     transport.close();
     if (callbacks instanceof Callbacks own) {
       own.close();

@@ -91,12 +91,11 @@ record GsonTimes(Gson original) implements TypeAdapterFactory {
       Map<String, Object> fields = new HashMap<>();
       json.getAsJsonObject()
           .asMap()
-          .forEach(
-              (name, value) -> {
-                if (!value.isJsonNull()) {
-                  fields.put(name, plain(value));
-                }
-              });
+          .forEach((name, value) -> {
+            if (!value.isJsonNull()) {
+              fields.put(name, plain(value));
+            }
+          });
       return fields;
     }
     return json instanceof JsonPrimitive value && value.isNumber()

@@ -44,16 +44,14 @@ record AsyncRun<T>(
     Attempt attempt = run.begin();
     CompletableFuture<Optional<StmResult<T>>> outcome =
         runBody(attempt)
-            .thenCompose(
-                value ->
-                    result.isDone()
-                        ? failedFuture(new CancellationException())
-                        : run.finish(attempt, value))
-            .exceptionallyCompose(
-                failure ->
-                    Completions.unwrap(failure) instanceof CompactedException
-                        ? completedFuture(run.compacted())
-                        : failedFuture(failure));
+            .thenCompose(value ->
+                result.isDone()
+                    ? failedFuture(new CancellationException())
+                    : run.finish(attempt, value))
+            .exceptionallyCompose(failure ->
+                Completions.unwrap(failure) instanceof CompactedException
+                    ? completedFuture(run.compacted())
+                    : failedFuture(failure));
     Runnable retry = () -> after(run.nextTurn(), result, begun -> attempt(result, report));
     after(
         outcome,

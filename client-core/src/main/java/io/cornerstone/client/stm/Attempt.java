@@ -60,14 +60,13 @@ record Attempt(
       }
     }
     return fetch(unknown)
-        .thenApply(
-            results -> {
-              for (int i = 0; i < unknown.size(); i++) {
-                Bytes key = unknown.get(i).key();
-                values.put(key, readWriteSet.read(key, results.get(i), writes));
-              }
-              return keys.stream().map(values::get).toList();
-            });
+        .thenApply(results -> {
+          for (int i = 0; i < unknown.size(); i++) {
+            Bytes key = unknown.get(i).key();
+            values.put(key, readWriteSet.read(key, results.get(i), writes));
+          }
+          return keys.stream().map(values::get).toList();
+        });
   }
 
   CompletableFuture<List<StmEntry>> range(KeyRange range) {
@@ -82,10 +81,9 @@ record Attempt(
     }
     return reader
         .read(ranges)
-        .thenApply(
-            answer -> {
-              readWriteSet.pin(answer.revision());
-              return answer.results();
-            });
+        .thenApply(answer -> {
+          readWriteSet.pin(answer.revision());
+          return answer.results();
+        });
   }
 }

@@ -70,12 +70,11 @@ final class OpenBody implements StmAccess.Body {
     }
     boolean isDispatched =
         StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-            .walk(
-                frames ->
-                    frames
-                        .map(StackWalker.StackFrame::getDeclaringClass)
-                        .takeWhile(type -> !entry.caller.isAssignableFrom(type))
-                        .anyMatch(OpenBody::isDispatcher));
+            .walk(frames ->
+                frames
+                    .map(StackWalker.StackFrame::getDeclaringClass)
+                    .takeWhile(type -> !entry.caller.isAssignableFrom(type))
+                    .anyMatch(OpenBody::isDispatcher));
     return isDispatched ? null : entry.body;
   }
 

@@ -123,11 +123,8 @@ final class TransactionRun<T> {
       turn = free;
     }
     return send(new Commit(guards, plan.compares(), plan.ops()))
-        .thenApply(
-            revision ->
-                revision.isPresent()
-                    ? committed(value, revision.get())
-                    : conflict(plan.compares()));
+        .thenApply(revision ->
+            revision.isPresent() ? committed(value, revision.get()) : conflict(plan.compares()));
   }
 
   /**
@@ -151,13 +148,12 @@ final class TransactionRun<T> {
     }
     return mailbox
         .send(this::pause)
-        .thenCompose(
-            paused -> {
-              Turns.Turn next = turns.take(changed, checked);
-              turn = next;
-              closeAgainIfClosed();
-              return next.begun();
-            });
+        .thenCompose(paused -> {
+          Turns.Turn next = turns.take(changed, checked);
+          turn = next;
+          closeAgainIfClosed();
+          return next.begun();
+        });
   }
 
   /** Returns the failure of the last attempt, narrowed to the keys that have changed. */
@@ -176,12 +172,11 @@ final class TransactionRun<T> {
             .toList();
     return mailbox
         .send(() -> keyspace.txn().then(checks).commit())
-        .thenApply(
-            answer ->
-                IntStream.range(0, checks.size())
-                    .filter(i -> !answer.nested(i).succeeded())
-                    .mapToObj(compares::get)
-                    .toList())
+        .thenApply(answer ->
+            IntStream.range(0, checks.size())
+                .filter(i -> !answer.nested(i).succeeded())
+                .mapToObj(compares::get)
+                .toList())
         .handle((failed, failure) -> failure != null || failed.isEmpty() ? compares : failed);
   }
 
@@ -222,13 +217,12 @@ final class TransactionRun<T> {
     CompletableFuture<TxnResult> call = mailbox.send(() -> commit.send(keyspace));
     sent = call;
     closeAgainIfClosed();
-    return call.handle(
-        (answer, failure) -> {
-          if (failure != null) {
-            throw new CompletionException(commit.explain(Completions.unwrap(failure)));
-          }
-          return commit.hasSucceeded(answer) ? Optional.of(answer.revision()) : Optional.empty();
-        });
+    return call.handle((answer, failure) -> {
+      if (failure != null) {
+        throw new CompletionException(commit.explain(Completions.unwrap(failure)));
+      }
+      return commit.hasSucceeded(answer) ? Optional.of(answer.revision()) : Optional.empty();
+    });
   }
 
   private Optional<StmResult<T>> committed(T value, long revision) {

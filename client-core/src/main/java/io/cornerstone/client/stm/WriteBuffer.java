@@ -126,15 +126,14 @@ final class WriteBuffer {
   }
 
   private synchronized void accept(NavigableMap<Bytes, Op> nested) {
-    nested.forEach(
-        (key, write) -> {
-          if (write instanceof Op.Put put && put.options().ignoreLease()) {
-            putKeepingLease(key, put.value());
-          } else {
-            write(key, write);
-          }
-          merged.add(key);
-        });
+    nested.forEach((key, write) -> {
+      if (write instanceof Op.Put put && put.options().ignoreLease()) {
+        putKeepingLease(key, put.value());
+      } else {
+        write(key, write);
+      }
+      merged.add(key);
+    });
   }
 
   private void write(Bytes key, Op write) {

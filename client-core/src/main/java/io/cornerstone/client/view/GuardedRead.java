@@ -32,13 +32,12 @@ final class GuardedRead<T> {
   }
 
   CompletableFuture<T> start() {
-    result.onAbandoned(
-        () -> {
-          CompletableFuture<T> running = call;
-          if (running != null) {
-            running.cancel(false);
-          }
-        });
+    result.onAbandoned(() -> {
+      CompletableFuture<T> running = call;
+      if (running != null) {
+        running.cancel(false);
+      }
+    });
     begin();
     return result;
   }

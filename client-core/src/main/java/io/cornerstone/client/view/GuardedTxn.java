@@ -55,22 +55,20 @@ record GuardedTxn(Txn txn, RevisionGuard guard, boolean readsOnly, @Nullable Key
 
   private static Stream<KeyRange> ranges(List<? extends Op> ops) {
     return ops.stream()
-        .flatMap(
-            op -> {
-              if (op instanceof Op.Nested nested) {
-                return Stream.concat(ranges(nested.then()), ranges(nested.otherwise()));
-              }
-              return op instanceof Op.Get get ? Stream.of(get.range()) : Stream.empty();
-            });
+        .flatMap(op -> {
+          if (op instanceof Op.Nested nested) {
+            return Stream.concat(ranges(nested.then()), ranges(nested.otherwise()));
+          }
+          return op instanceof Op.Get get ? Stream.of(get.range()) : Stream.empty();
+        });
   }
 
   private static boolean readOnly(List<? extends Op> ops) {
     return ops.stream()
-        .allMatch(
-            op ->
-                op instanceof Op.Get
-                    || (op instanceof Op.Nested nested
-                        && readOnly(nested.then())
-                        && readOnly(nested.otherwise())));
+        .allMatch(op ->
+            op instanceof Op.Get
+                || (op instanceof Op.Nested nested
+                    && readOnly(nested.then())
+                    && readOnly(nested.otherwise())));
   }
 }

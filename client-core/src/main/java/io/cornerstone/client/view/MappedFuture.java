@@ -24,25 +24,23 @@ final class MappedFuture {
       Function<? super A, ? extends B> map,
       Consumer<Throwable> onFailure) {
     CompletableFuture<B> result = call.newIncompleteFuture();
-    call.whenComplete(
-        (answer, failure) -> {
-          if (failure != null) {
-            onFailure.accept(Completions.unwrap(failure));
-            result.completeExceptionally(Completions.unwrap(failure));
-            return;
-          }
-          try {
-            result.complete(map.apply(answer));
-          } catch (Throwable e) {
-            result.completeExceptionally(e);
-          }
-        });
-    result.whenComplete(
-        (answer, failure) -> {
-          if (failure != null) {
-            call.cancel(false); // Has no effect if the call itself has failed.
-          }
-        });
+    call.whenComplete((answer, failure) -> {
+      if (failure != null) {
+        onFailure.accept(Completions.unwrap(failure));
+        result.completeExceptionally(Completions.unwrap(failure));
+        return;
+      }
+      try {
+        result.complete(map.apply(answer));
+      } catch (Throwable e) {
+        result.completeExceptionally(e);
+      }
+    });
+    result.whenComplete((answer, failure) -> {
+      if (failure != null) {
+        call.cancel(false); // Has no effect if the call itself has failed.
+      }
+    });
     return result;
   }
 

@@ -178,14 +178,13 @@ public final class RevisionGuard implements Keyspace {
         .withTimeout(CONFIRMATION_TIMEOUT)
         .then(Op.get(readable, GetOptions.DEFAULT.withCountOnly()))
         .commit()
-        .handle(
-            (current, failure) -> {
-              boolean isBehind = failure == null && current.revision() < received;
-              if (isBehind) {
-                seen.addCurrent(current.revision(), received);
-              }
-              return isBehind;
-            });
+        .handle((current, failure) -> {
+          boolean isBehind = failure == null && current.revision() < received;
+          if (isBehind) {
+            seen.addCurrent(current.revision(), received);
+          }
+          return isBehind;
+        });
   }
 
   int attemptsMax() {

@@ -41,14 +41,13 @@ final class MinimalStage<T extends @Nullable Object> extends CompletableFuture<T
     CompletableFuture<T> future = new ParkingFuture<>();
     var unused =
         copy() // A copy wraps a failure in a CompletionException.
-            .whenComplete(
-                (value, failure) -> {
-                  if (failure == null) {
-                    future.complete(value);
-                  } else {
-                    future.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((value, failure) -> {
+              if (failure == null) {
+                future.complete(value);
+              } else {
+                future.completeExceptionally(failure);
+              }
+            });
     return future;
   }
 

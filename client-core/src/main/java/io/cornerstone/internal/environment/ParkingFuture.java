@@ -70,14 +70,13 @@ public class ParkingFuture<T> extends CompletableFuture<T> {
     } catch (UnsupportedOperationException refused) {
       CompletableFuture<U> future = new ParkingFuture<>();
       var unused =
-          stage.whenComplete(
-              (value, failure) -> {
-                if (failure == null) {
-                  future.complete(value);
-                } else {
-                  future.completeExceptionally(failure);
-                }
-              });
+          stage.whenComplete((value, failure) -> {
+            if (failure == null) {
+              future.complete(value);
+            } else {
+              future.completeExceptionally(failure);
+            }
+          });
       return future;
     }
   }

@@ -74,10 +74,9 @@ public record HostNames(List<String> dnsNames, List<String> addresses) {
   public boolean matches(String host) {
     if (InetAddresses.isInetAddress(host)) {
       return addresses.stream()
-          .anyMatch(
-              address ->
-                  InetAddresses.isInetAddress(address)
-                      && InetAddresses.forString(address).equals(InetAddresses.forString(host)));
+          .anyMatch(address ->
+              InetAddresses.isInetAddress(address)
+                  && InetAddresses.forString(address).equals(InetAddresses.forString(host)));
     }
     final String name = host.toLowerCase(Locale.ROOT);
     final int dot = name.indexOf('.');

@@ -147,11 +147,10 @@ public final class FakeKv implements Kv {
       found.add(0L);
     }
     return found.stream()
-        .allMatch(
-            revision ->
-                mod.relation() == Relation.EQUAL
-                    ? revision == mod.revision()
-                    : revision < mod.revision());
+        .allMatch(revision ->
+            mod.relation() == Relation.EQUAL
+                ? revision == mod.revision()
+                : revision < mod.revision());
   }
 
   @Override

@@ -135,15 +135,14 @@ public final class FakeWatchStore {
     }
 
     void flush() {
-      next.replaceAll(
-          (id, from) -> {
-            List<Event> events =
-                history.stream().filter(e -> e.getKv().getModRevision() >= from).toList();
-            if (!events.isEmpty()) {
-              responses.onNext(response(id).addAllEvents(events).build());
-            }
-            return Math.max(from, revision + 1);
-          });
+      next.replaceAll((id, from) -> {
+        List<Event> events =
+            history.stream().filter(e -> e.getKv().getModRevision() >= from).toList();
+        if (!events.isEmpty()) {
+          responses.onNext(response(id).addAllEvents(events).build());
+        }
+        return Math.max(from, revision + 1);
+      });
     }
 
     private WatchResponse.Builder response(long id) {

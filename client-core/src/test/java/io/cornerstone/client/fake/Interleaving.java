@@ -27,12 +27,11 @@ public final class Interleaving {
   private static final int STALL_MAX = 60;
 
   private static final ExecutorService POOL =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "interleaved");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "interleaved");
+        thread.setDaemon(true);
+        return thread;
+      });
 
   private final Random random;
   private final List<Worker> workers = new ArrayList<>();

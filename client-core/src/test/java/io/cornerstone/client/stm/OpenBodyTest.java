@@ -85,11 +85,10 @@ class OpenBodyTest {
 
   @Test
   void aCallAfterAnotherInnerCallJoinsToo() {
-    discarding(
-        () -> {
-          call(tx -> true);
-          put();
-        });
+    discarding(() -> {
+      call(tx -> true);
+      put();
+    });
 
     assertThat(store.kv.now(KEY)).isEmpty();
   }
@@ -97,32 +96,29 @@ class OpenBodyTest {
   @Test
   void theWriteOfAJoinedCallIsCommittedWithTheBody() {
     AtomicBoolean wasEarly = new AtomicBoolean();
-    call(
-        tx -> {
-          put();
-          wasEarly.set(store.kv.now(KEY).isPresent());
-          return true;
-        });
+    call(tx -> {
+      put();
+      wasEarly.set(store.kv.now(KEY).isPresent());
+      return true;
+    });
 
     assertThat(wasEarly).isFalse();
     assertThat(store.kv.now(KEY)).isPresent();
   }
 
   private void discarding(Runnable inner) {
-    call(
-        tx -> {
-          inner.run();
-          tx.discardWrites();
-          return true;
-        });
+    call(tx -> {
+      inner.run();
+      tx.discardWrites();
+      return true;
+    });
   }
 
   private void put() {
-    call(
-        tx -> {
-          tx.put(KEY, KEY);
-          return true;
-        });
+    call(tx -> {
+      tx.put(KEY, KEY);
+      return true;
+    });
   }
 
   private void call(Stm.Body<Boolean, RuntimeException> body) {

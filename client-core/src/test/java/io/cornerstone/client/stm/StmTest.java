@@ -106,14 +106,12 @@ class StmTest {
     store.kv.write("b", "1");
     CompletableFuture<StmResult<String>> future =
         stm(StmOptions.DEFAULT)
-            .<String>run(
-                tx ->
-                    tx.get(A)
-                        .thenCompose(
-                            a -> {
-                              store.kv.write("b", "2");
-                              return tx.get(B).thenApply(b -> b.orElseThrow().utf8());
-                            }));
+            .<String>run(tx ->
+                tx.get(A)
+                    .thenCompose(a -> {
+                      store.kv.write("b", "2");
+                      return tx.get(B).thenApply(b -> b.orElseThrow().utf8());
+                    }));
     store.steps.run();
     assertThat(future.join().value()).contains("1");
     assertThat(store.kv.gets).containsExactly("a at 0", "b at 3");
@@ -209,23 +207,21 @@ class StmTest {
 
   private CompletionStage<String> increment(Transaction tx) {
     return tx.get(A)
-        .thenApply(
-            found -> {
-              interfere();
-              String next = String.valueOf(Integer.parseInt(found.orElseThrow().utf8()) + 1);
-              tx.put(A, Bytes.of(next));
-              return next;
-            });
+        .thenApply(found -> {
+          interfere();
+          String next = String.valueOf(Integer.parseInt(found.orElseThrow().utf8()) + 1);
+          tx.put(A, Bytes.of(next));
+          return next;
+        });
   }
 
   private CompletionStage<Integer> count(Transaction tx) {
     return tx.range(PAGES)
-        .thenApply(
-            found -> {
-              interfere();
-              tx.put(B, Bytes.of(String.valueOf(found.size())));
-              return found.size();
-            });
+        .thenApply(found -> {
+          interfere();
+          tx.put(B, Bytes.of(String.valueOf(found.size())));
+          return found.size();
+        });
   }
 
   private void interfere() {

@@ -193,11 +193,10 @@ class ViewTest {
   /** Sends a read and runs the steps until it is answered. */
   private CompletableFuture<GetResult> get(RevisionGuard guard) {
     CompletableFuture<GetResult> read = guard.kv().get(Bytes.of("a"), CHEAP);
-    Eventually.holds(
-        () -> {
-          store.steps.run();
-          return read.isDone();
-        });
+    Eventually.holds(() -> {
+      store.steps.run();
+      return read.isDone();
+    });
     return read;
   }
 }

@@ -22,10 +22,9 @@ class CleanThreadsTest {
   @Test
   void theCallerLearnsThatTheHeapIsTooFullForAThread() {
     ThreadFactory factory =
-        CleanThreads.around(
-            task -> {
-              throw new FullHeap();
-            });
+        CleanThreads.around(task -> {
+          throw new FullHeap();
+        });
 
     assertThatThrownBy(() -> factory.newThread(() -> {})).isInstanceOf(OutOfMemoryError.class);
   }
@@ -34,10 +33,9 @@ class CleanThreadsTest {
   void anErrorOfTheFactoryBecomesAnExceptionIfThereIsHeapForIt() {
     Error refusal = new OutOfMemoryError();
     ThreadFactory factory =
-        CleanThreads.around(
-            task -> {
-              throw refusal;
-            });
+        CleanThreads.around(task -> {
+          throw refusal;
+        });
 
     assertThatThrownBy(() -> factory.newThread(() -> {}))
         .isInstanceOf(RuntimeException.class)

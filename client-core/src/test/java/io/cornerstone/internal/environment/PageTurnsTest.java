@@ -16,11 +16,10 @@ class PageTurnsTest {
     List<Integer> started = new ArrayList<>();
     turns.take(() -> {});
     for (Integer number : numbers) {
-      turns.take(
-          () -> {
-            started.add(number);
-            turns.end();
-          });
+      turns.take(() -> {
+        started.add(number);
+        turns.end();
+      });
     }
     assertThat(started).isEmpty();
 

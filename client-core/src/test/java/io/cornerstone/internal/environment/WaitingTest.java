@@ -85,18 +85,17 @@ class WaitingTest {
   private void assertOtherWorkerAnswers(Callable<?> wait) throws Exception {
     AtomicReference<Thread> answering = new AtomicReference<>();
     Future<Thread> waiting =
-        inPool(
-            () -> {
-              var unused =
-                  CompletableFuture.runAsync(
-                      () -> {
-                        answering.set(Thread.currentThread());
-                        answer.complete("done");
-                      },
-                      pool);
-              wait.call();
-              return Thread.currentThread();
-            });
+        inPool(() -> {
+          var unused =
+              CompletableFuture.runAsync(
+                  () -> {
+                    answering.set(Thread.currentThread());
+                    answer.complete("done");
+                  },
+                  pool);
+          wait.call();
+          return Thread.currentThread();
+        });
     assertThat(waiting.get()).isNotSameAs(answering.get());
   }
 
@@ -136,11 +135,10 @@ class WaitingTest {
   @Test
   void interruptEndsGet() {
     Future<String> waiting =
-        inPool(
-            () -> {
-              Thread.currentThread().interrupt();
-              return answer.get();
-            });
+        inPool(() -> {
+          Thread.currentThread().interrupt();
+          return answer.get();
+        });
     assertThatThrownBy(waiting::get).hasCauseInstanceOf(InterruptedException.class);
   }
 
@@ -148,11 +146,10 @@ class WaitingTest {
   void joinOutlastsTheStopOfItsPoolAndKeepsTheInterrupt() throws Exception {
     CompletableFuture<Thread> worker = new CompletableFuture<>();
     Future<String> waiting =
-        inPool(
-            () -> {
-              worker.complete(Thread.currentThread());
-              return answer.join() + " " + Thread.interrupted();
-            });
+        inPool(() -> {
+          worker.complete(Thread.currentThread());
+          return answer.join() + " " + Thread.interrupted();
+        });
     awaitParked(worker.get());
     pool.shutdownNow();
     awaitParked(worker.get());
@@ -188,10 +185,9 @@ class WaitingTest {
     return Stream.of(CompletableFuture.class.getMethods())
         .filter(method -> method.getDeclaringClass() != Object.class)
         .filter(method -> method.getParameterCount() == 0)
-        .filter(
-            method ->
-                catchThrowable(() -> method.invoke(stage)) instanceof InvocationTargetException e
-                    && e.getCause() instanceof UnsupportedOperationException)
+        .filter(method ->
+            catchThrowable(() -> method.invoke(stage)) instanceof InvocationTargetException e
+                && e.getCause() instanceof UnsupportedOperationException)
         .map(Method::getName)
         .toList();
   }

@@ -39,10 +39,9 @@ class LogTest {
 
     assertThat(calls).extracting(call -> call.get(2)).containsExactly(10, 20, 30, 40);
     assertThat(calls)
-        .allSatisfy(
-            call ->
-                assertThat(call)
-                    .containsSubsequence(Log.class.getName(), "a\\nb [c\\u000dd]", failure));
+        .allSatisfy(call ->
+            assertThat(call)
+                .containsSubsequence(Log.class.getName(), "a\\nb [c\\u000dd]", failure));
   }
 
   @Test

@@ -45,15 +45,13 @@ class WakeupsTest {
   @Test
   void userCodeOnADirectExecutorRunsOutsideTheBatch() {
     Callbacks direct = new Callbacks(Runnable::run, SystemSeams::callbackPool);
-    Wakeups.batch(
-        () -> {
-          defer("earlier");
-          direct.execute(
-              () -> {
-                defer("own");
-                order.add("user");
-              });
-        });
+    Wakeups.batch(() -> {
+      defer("earlier");
+      direct.execute(() -> {
+        defer("own");
+        order.add("user");
+      });
+    });
     assertThat(order).containsExactly("earlier", "own", "user");
   }
 

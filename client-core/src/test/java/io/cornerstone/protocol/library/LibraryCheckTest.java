@@ -112,9 +112,8 @@ class LibraryCheckTest {
     classes.put("io.cornerstone.testkit.cluster.TestCluster", IN_REPOSITORY.formatted("kit"));
 
     assertThat(List.of(check.findProblem().orElseThrow(), check.findWarning().orElseThrow()))
-        .allSatisfy(
-            text ->
-                assertThat(text).containsSubsequence("cornerstone-testkit-standalone", "grpc-bom"));
+        .allSatisfy(text ->
+            assertThat(text).containsSubsequence("cornerstone-testkit-standalone", "grpc-bom"));
   }
 
   private void grpc(String location, String api, String core, String transport) {

@@ -180,11 +180,10 @@ public final class LiveConfig<T> implements AutoCloseable {
    * closed. A later call succeeds once the key is corrected.
    */
   public CompletableFuture<LiveConfig<T>> ready() {
-    return answered.thenApply(
-        config -> {
-          requireValid();
-          return config;
-        });
+    return answered.thenApply(config -> {
+      requireValid();
+      return config;
+    });
   }
 
   private void requireValid() {

@@ -235,11 +235,10 @@ final class InstanceKeys {
     GetOptions recent = GetOptions.DEFAULT.withModRevision(oldest, 0);
     Kv kv = client.kv().withTimeout(READ_TIMEOUT);
     return kv.get(notes, recent.withRevision(newest))
-        .exceptionallyCompose(
-            failure ->
-                Failures.is(failure, EtcdError.COMPACTED)
-                    ? kv.get(notes, recent)
-                    : ParkingFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Failures.is(failure, EtcdError.COMPACTED)
+                ? kv.get(notes, recent)
+                : ParkingFuture.failedFuture(failure));
   }
 
   private void answered(List<KeyValue> asked, List<KeyValue> found) {

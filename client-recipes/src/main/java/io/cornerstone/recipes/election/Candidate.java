@@ -186,14 +186,13 @@ public final class Candidate implements AutoCloseable {
     CompletableFuture<LeaderKey> won = election.candidacy(current, value, LeaderKey::won).acquire();
     var unusedCancel = result.whenComplete((key, failure) -> won.cancel(true));
     var unused =
-        won.whenComplete(
-            (key, failure) -> {
-              if (failure != null) {
-                result.completeExceptionally(failure);
-              } else if (!result.complete(key)) {
-                key.release();
-              }
-            });
+        won.whenComplete((key, failure) -> {
+          if (failure != null) {
+            result.completeExceptionally(failure);
+          } else if (!result.complete(key)) {
+            key.release();
+          }
+        });
   }
 
   private void failed(Session used, Throwable failure) {
@@ -232,23 +231,21 @@ public final class Candidate implements AutoCloseable {
       LOG.error("a listener threw an exception when it was elected; the leadership is released", e);
       var unused =
           key.release()
-              .whenComplete(
-                  (outcome, refusal) -> {
-                    reportEnd(key);
-                    steps.execute(this::campaignLater);
-                  });
+              .whenComplete((outcome, refusal) -> {
+                reportEnd(key);
+                steps.execute(this::campaignLater);
+              });
       return;
     }
     Registration unusedRequests =
         key.onReleaseRequested(request -> listener.onReleaseRequested(key, request));
     var unusedEnd =
         key.over()
-            .thenRun(
-                () -> {
-                  key.loss().ifPresent(cause -> reportLoss(key, cause));
-                  reportEnd(key);
-                  steps.execute(this::campaign);
-                });
+            .thenRun(() -> {
+              key.loss().ifPresent(cause -> reportLoss(key, cause));
+              reportEnd(key);
+              steps.execute(this::campaign);
+            });
   }
 
   private void reportEnd(LeaderKey key) {

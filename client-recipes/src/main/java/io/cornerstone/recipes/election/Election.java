@@ -154,24 +154,22 @@ public final class Election {
                 client,
                 () -> Contenders.read(client, prefix, kv -> kv),
                 failure -> elected.isDone())
-            .thenCompose(
-                candidates -> {
-                  if (candidates.stream().map(KeyValue::key).noneMatch(ownKey::equals)) {
-                    return pause(); // The key of this candidate does not exist yet.
-                  }
-                  KeyValue leader = candidates.get(0);
-                  return leader.key().equals(ownKey)
-                      ? elected.thenApply(leadership -> true)
-                      : untilElected(ReleaseRequests.sendTo(session, leader, request), elected);
-                })
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure == null) {
-                    askLeader(session, ownKey, request, elected);
-                  } else {
-                    elected.completeExceptionally(Failures.unwrap(failure));
-                  }
-                });
+            .thenCompose(candidates -> {
+              if (candidates.stream().map(KeyValue::key).noneMatch(ownKey::equals)) {
+                return pause(); // The key of this candidate does not exist yet.
+              }
+              KeyValue leader = candidates.get(0);
+              return leader.key().equals(ownKey)
+                  ? elected.thenApply(leadership -> true)
+                  : untilElected(ReleaseRequests.sendTo(session, leader, request), elected);
+            })
+            .whenComplete((done, failure) -> {
+              if (failure == null) {
+                askLeader(session, ownKey, request, elected);
+              } else {
+                elected.completeExceptionally(Failures.unwrap(failure));
+              }
+            });
   }
 
   private static CompletableFuture<Boolean> untilElected(

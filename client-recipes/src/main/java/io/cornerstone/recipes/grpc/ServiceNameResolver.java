@@ -50,30 +50,25 @@ final class ServiceNameResolver extends NameResolver {
     var unusedReady =
         instances
             .ready()
-            .thenRun(
-                () -> {
-                  Runnable lookup =
-                      () -> lookups.execute(() -> report(instances, hasEnded, listener));
-                  onRefresh = lookup;
-                  instances.listen(changed -> lookup.run());
-                  lookup.run();
-                });
+            .thenRun(() -> {
+              Runnable lookup = () -> lookups.execute(() -> report(instances, hasEnded, listener));
+              onRefresh = lookup;
+              instances.listen(changed -> lookup.run());
+              lookup.run();
+            });
     var unusedEnd =
         instances
             .ended()
-            .exceptionally(
-                cause -> {
-                  Status failure = Status.UNAVAILABLE.withCause(cause).withDescription(name);
-                  channel.execute(
-                      () -> {
-                        hasEnded.set(true);
-                        // After an error, the channel calls refresh with growing pauses.
-                        onRefresh =
-                            Failures.isClientClosed(cause) ? () -> {} : () -> start(listener);
-                        listener.onError(failure);
-                      });
-                  return null;
-                });
+            .exceptionally(cause -> {
+              Status failure = Status.UNAVAILABLE.withCause(cause).withDescription(name);
+              channel.execute(() -> {
+                hasEnded.set(true);
+                // After an error, the channel calls refresh with growing pauses.
+                onRefresh = Failures.isClientClosed(cause) ? () -> {} : () -> start(listener);
+                listener.onError(failure);
+              });
+              return null;
+            });
   }
 
   /**
@@ -92,19 +87,18 @@ final class ServiceNameResolver extends NameResolver {
         view.instances().stream()
             .map(endpoint -> new EquivalentAddressGroup(endpoint.resolve()))
             .toList();
-    channel.execute(
-        () -> {
-          if (number < lastReported || hasEnded.get()) {
-            return; // A later lookup was faster, or a result would cancel the refresh after the
-            // end.
-          }
-          lastReported = number;
-          if (addresses.isEmpty()) {
-            listener.onError(Status.UNAVAILABLE.withDescription("no instance of " + name));
-          } else {
-            listener.onResult(result(addresses));
-          }
-        });
+    channel.execute(() -> {
+      if (number < lastReported || hasEnded.get()) {
+        return; // A later lookup was faster, or a result would cancel the refresh after the
+        // end.
+      }
+      lastReported = number;
+      if (addresses.isEmpty()) {
+        listener.onError(Status.UNAVAILABLE.withDescription("no instance of " + name));
+      } else {
+        listener.onResult(result(addresses));
+      }
+    });
   }
 
   @SuppressWarnings("deprecation") // The successor is missing in gRPC 1.63.

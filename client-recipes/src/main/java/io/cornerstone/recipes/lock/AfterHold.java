@@ -88,18 +88,16 @@ abstract class AfterHold implements JointAcquirer.Entry {
             client,
             () -> ttl(client).thenCompose(ttl -> Session.open(client, ttl)),
             failure -> session.state().isFinal())
-        .exceptionallyCompose(
-            failure ->
-                ParkingFuture.failedFuture(
-                    session.state().isFinal() ? SessionAccess.get().expired(session) : failure))
-        .thenApply(
-            opened -> {
-              second = Optional.of(opened);
-              Bytes prefix = rule.ownPrefix();
-              return List.of(
-                  new JointAcquirer.Part(rule, new ContenderKey(session, rule)),
-                  new JointAcquirer.Part(rule, ContenderKey.single(opened, prefix, rule.value())));
-            });
+        .exceptionallyCompose(failure ->
+            ParkingFuture.failedFuture(
+                session.state().isFinal() ? SessionAccess.get().expired(session) : failure))
+        .thenApply(opened -> {
+          second = Optional.of(opened);
+          Bytes prefix = rule.ownPrefix();
+          return List.of(
+              new JointAcquirer.Part(rule, new ContenderKey(session, rule)),
+              new JointAcquirer.Part(rule, ContenderKey.single(opened, prefix, rule.value())));
+        });
   }
 
   @Override

@@ -96,11 +96,10 @@ final class Cohort implements Contention<Hold> {
   private CompletableFuture<Hold> enqueue(Waiter<Hold> waiter) {
     steps.execute(() -> add(waiter));
     var unused =
-        waiter.result.exceptionally(
-            failure -> {
-              steps.execute(() -> withdraw(waiter));
-              return null;
-            });
+        waiter.result.exceptionally(failure -> {
+          steps.execute(() -> withdraw(waiter));
+          return null;
+        });
     return waiter.result;
   }
 
@@ -288,18 +287,17 @@ final class Cohort implements Contention<Hold> {
 
     /** Not in a step: its thread may run work under the key, which a release would not await. */
     private void deleteKey(CompletableFuture<ReleaseOutcome> result, Runnable next) {
-      steps.deliver(
-          () ->
-              steps.whenDone(
-                  key.release(),
-                  outcome -> {
-                    next.run();
-                    steps.deliver(() -> result.complete(outcome));
-                  },
-                  refusal -> {
-                    next.run();
-                    steps.deliver(() -> result.completeExceptionally(refusal));
-                  }));
+      steps.deliver(() ->
+          steps.whenDone(
+              key.release(),
+              outcome -> {
+                next.run();
+                steps.deliver(() -> result.complete(outcome));
+              },
+              refusal -> {
+                next.run();
+                steps.deliver(() -> result.completeExceptionally(refusal));
+              }));
     }
   }
 }

@@ -233,16 +233,13 @@ public final class Mutex {
   public CompletableFuture<List<ContenderView>> contenders() {
     // A contender with a minimum hold or a delay has two keys with the same create revision.
     return Contenders.read(session.client(), Bytes.of(name + "/"), ContenderView::of)
-        .thenApply(
-            contenders ->
-                IntStream.range(0, contenders.size())
-                    .filter(
-                        i ->
-                            i == 0
-                                || contenders.get(i).fencingToken()
-                                    != contenders.get(i - 1).fencingToken())
-                    .mapToObj(contenders::get)
-                    .toList());
+        .thenApply(contenders ->
+            IntStream.range(0, contenders.size())
+                .filter(i ->
+                    i == 0
+                        || contenders.get(i).fencingToken() != contenders.get(i - 1).fencingToken())
+                .mapToObj(contenders::get)
+                .toList());
   }
 
   /**

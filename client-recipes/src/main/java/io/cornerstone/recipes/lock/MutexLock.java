@@ -116,11 +116,10 @@ public final class MutexLock implements Lock {
     private Hold report(Hold hold) {
       Registration note = NestedWaits.of(session).hold(List.of(name), Tracker.NONE);
       CompletableFuture<Void> unlocked = beginWork();
-      held.put(
-          () -> {
-            note.close();
-            unlocked.complete(null);
-          });
+      held.put(() -> {
+        note.close();
+        unlocked.complete(null);
+      });
       return hold;
     }
 

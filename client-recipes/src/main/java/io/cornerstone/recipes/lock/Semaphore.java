@@ -133,16 +133,15 @@ public final class Semaphore {
     CompletableFuture<Hold> acquired = contention.acquire(timeout);
     CompletableFuture<Optional<Hold>> result = new ParkingFuture<>();
     var unusedOutcome =
-        acquired.whenComplete(
-            (hold, failure) -> {
-              if (failure instanceof TimeoutException) {
-                result.complete(Optional.empty());
-              } else if (failure != null) {
-                result.completeExceptionally(Failures.unwrap(failure));
-              } else if (!result.complete(Optional.of(hold))) {
-                hold.release();
-              }
-            });
+        acquired.whenComplete((hold, failure) -> {
+          if (failure instanceof TimeoutException) {
+            result.complete(Optional.empty());
+          } else if (failure != null) {
+            result.completeExceptionally(Failures.unwrap(failure));
+          } else if (!result.complete(Optional.of(hold))) {
+            hold.release();
+          }
+        });
     var unusedCancel = result.whenComplete((hold, failure) -> acquired.cancel(true));
     return result;
   }
@@ -235,10 +234,9 @@ public final class Semaphore {
           .map(KeyValue::value)
           .filter(other -> !other.equals(value) && other.startsWith(KeyParts.PERMITS))
           .findFirst()
-          .map(
-              other ->
-                  "the semaphore %s has %d permits here, and %s for another contender; each applies its own number"
-                      .formatted(name, permits, KeyParts.permits(other)));
+          .map(other ->
+              "the semaphore %s has %d permits here, and %s for another contender; each applies its own number"
+                  .formatted(name, permits, KeyParts.permits(other)));
     }
   }
 }

@@ -65,13 +65,12 @@ final class StartingPoint {
    * @param published completes with its revision, or the largest number if it has failed
    */
   void include(CompletableFuture<Long> published) {
-    serial.execute(
-        () -> {
-          if (read == null) {
-            publishing++;
-            serial.whenDone(published, this::published, failure -> published(Long.MAX_VALUE));
-          }
-        });
+    serial.execute(() -> {
+      if (read == null) {
+        publishing++;
+        serial.whenDone(published, this::published, failure -> published(Long.MAX_VALUE));
+      }
+    });
   }
 
   private void published(long revision) {

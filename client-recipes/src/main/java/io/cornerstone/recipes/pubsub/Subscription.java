@@ -165,12 +165,11 @@ final class Subscription<T> implements Registration {
     return client
         .maintenance()
         .status()
-        .handle(
-            (status, failure) ->
-                growth < 0
-                    || (failure == null
-                        && status.raft().commitIndex() > 0
-                        && growth / 2 > status.raft().commitIndex()));
+        .handle((status, failure) ->
+            growth < 0
+                || (failure == null
+                    && status.raft().commitIndex() > 0
+                    && growth / 2 > status.raft().commitIndex()));
   }
 
   private void resume(GetResult read, boolean isNext, boolean isRestored, WatchEnd compacted) {
@@ -267,15 +266,14 @@ final class Subscription<T> implements Registration {
       var unused =
           Retry.untilAnswered(
                   client, () -> client.kv().get(key, then), failure -> isClosed || own.isDone())
-              .whenComplete(
-                  (read, failure) -> {
-                    // The watcher itself reports a compaction or a refusal that concerns it.
-                    if (failure == null
-                        ? read.first().filter(kv -> !delivered.isCurrent(kv)).isPresent()
-                        : Failures.is(failure, EtcdError.FUTURE_REV)) {
-                      abandon();
-                    }
-                  });
+              .whenComplete((read, failure) -> {
+                // The watcher itself reports a compaction or a refusal that concerns it.
+                if (failure == null
+                    ? read.first().filter(kv -> !delivered.isCurrent(kv)).isPresent()
+                    : Failures.is(failure, EtcdError.FUTURE_REV)) {
+                  abandon();
+                }
+              });
     }
 
     /** Ends the watcher, so that the end follows its last call. */

@@ -111,9 +111,8 @@ public final class Topic<T> {
     starting.forEach(start -> start.include(published));
     CompletableFuture<PutResult> put = client.kv().put(key, encoded);
     var unused =
-        put.whenComplete(
-            (done, failure) ->
-                published.complete(failure == null ? done.revision() : Long.MAX_VALUE));
+        put.whenComplete((done, failure) ->
+            published.complete(failure == null ? done.revision() : Long.MAX_VALUE));
     return put.thenApply(PutResult::revision);
   }
 

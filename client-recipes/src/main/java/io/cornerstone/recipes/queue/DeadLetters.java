@@ -92,21 +92,19 @@ public final class DeadLetters<T> {
   private CompletableFuture<List<DeadLetter<T>>> page(
       Bytes from, int count, List<DeadLetter<T>> before) {
     return keys(from)
-        .thenCompose(
-            found -> {
-              int missing = count - before.size();
-              List<KeyValue> entries = entries(found).limit(missing).toList();
-              boolean isCut = entries.size() == missing;
-              return withPayloads(entries)
-                  .thenCompose(
-                      letters -> {
-                        List<DeadLetter<T>> all = new ArrayList<>(before);
-                        all.addAll(letters);
-                        return all.size() == count || !(isCut || found.more())
-                            ? ParkingFuture.completedFuture(List.copyOf(all))
-                            : page(KeyOrder.afterLast(isCut ? entries : found.kvs()), count, all);
-                      });
-            });
+        .thenCompose(found -> {
+          int missing = count - before.size();
+          List<KeyValue> entries = entries(found).limit(missing).toList();
+          boolean isCut = entries.size() == missing;
+          return withPayloads(entries)
+              .thenCompose(letters -> {
+                List<DeadLetter<T>> all = new ArrayList<>(before);
+                all.addAll(letters);
+                return all.size() == count || !(isCut || found.more())
+                    ? ParkingFuture.completedFuture(List.copyOf(all))
+                    : page(KeyOrder.afterLast(isCut ? entries : found.kvs()), count, all);
+              });
+        });
   }
 
   private CompletableFuture<GetResult> keys(Bytes from) {

@@ -115,10 +115,9 @@ final class DepthSampler {
   private void report(String name, ItemCounts.Measured found) {
     client
         .recipeObserver()
-        .ifPresent(
-            all -> {
-              all.queueMeasured(name, found.depth());
-              all.backlogMeasured(name, found.longestWait());
-            });
+        .ifPresent(all -> {
+          all.queueMeasured(name, found.depth());
+          all.backlogMeasured(name, found.longestWait());
+        });
   }
 }

@@ -68,15 +68,14 @@ final class Replay {
   CompletableFuture<Long> run() {
     var unused =
         readFrom(layout.allDead().key())
-            .whenComplete(
-                (replayed, failure) -> {
-                  items.close();
-                  if (failure == null) {
-                    result.complete(replayed);
-                  } else {
-                    result.completeExceptionally(Failures.unwrap(failure));
-                  }
-                });
+            .whenComplete((replayed, failure) -> {
+              items.close();
+              if (failure == null) {
+                result.complete(replayed);
+              } else {
+                result.completeExceptionally(Failures.unwrap(failure));
+              }
+            });
     return result;
   }
 
@@ -129,11 +128,10 @@ final class Replay {
     }
     Txn checked = txn.otherwise(Op.get(letters.get(0).key()));
     return Retry.outcome(client, checked::commit, failure -> result.isDone())
-        .thenCompose(
-            outcome ->
-                outcome
-                    .toFuture()
-                    .thenCompose(answer -> onWritten(letters, answer, outcome.doubt() != null)));
+        .thenCompose(outcome ->
+            outcome
+                .toFuture()
+                .thenCompose(answer -> onWritten(letters, answer, outcome.doubt() != null)));
   }
 
   /** After a lost response, a first letter that has changed shows that the batch was replayed. */

@@ -235,14 +235,13 @@ public final class WorkQueue<T> implements AutoCloseable {
     CompletableFuture<R> result = new ParkingFuture<>();
     var unusedCancel = result.whenComplete((done, failure) -> stored.cancel(false));
     var unused =
-        stored.whenComplete(
-            (id, failure) -> {
-              if (failure == null) {
-                result.complete(toResult.apply(id));
-              } else {
-                result.completeExceptionally(failure);
-              }
-            });
+        stored.whenComplete((id, failure) -> {
+          if (failure == null) {
+            result.complete(toResult.apply(id));
+          } else {
+            result.completeExceptionally(failure);
+          }
+        });
     PendingPut put =
         new PendingPut(
             requireNonNull(spec.codec().encode(payload), "the codec returned null"),

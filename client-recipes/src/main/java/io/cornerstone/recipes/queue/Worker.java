@@ -257,16 +257,15 @@ public final class Worker<T> implements AutoCloseable {
       String otherwise = item.wasGivenBackWhileHeld() ? "was given back" : "returns uncounted";
       var unused =
           item.acknowledgement()
-              .thenAccept(
-                  ack ->
-                      LOG.info(
-                          "a handler has thrown during the shutdown; its item {}: {}",
-                          switch (ack) {
-                            case YES -> "was acknowledged";
-                            case UNKNOWN -> "may have been acknowledged";
-                            case NO -> otherwise;
-                          },
-                          Failures.describe(thrown)));
+              .thenAccept(ack ->
+                  LOG.info(
+                      "a handler has thrown during the shutdown; its item {}: {}",
+                      switch (ack) {
+                        case YES -> "was acknowledged";
+                        case UNKNOWN -> "may have been acknowledged";
+                        case NO -> otherwise;
+                      },
+                      Failures.describe(thrown)));
     }
 
     private CompletableFuture<Void> giveBack(Throwable failure) {

@@ -60,11 +60,10 @@ final class LostLease {
   private CompletableFuture<Boolean> attempt() {
     CompletableFuture<Boolean> check = keepAlive.isSameHistory();
     historyCheck.put(() -> check.cancel(false));
-    return check.thenCompose(
-        isSameHistory ->
-            isSameHistory && !isLeft
-                ? handOver().thenCompose(done -> sendRevocation())
-                : ParkingFuture.completedFuture(false));
+    return check.thenCompose(isSameHistory ->
+        isSameHistory && !isLeft
+            ? handOver().thenCompose(done -> sendRevocation())
+            : ParkingFuture.completedFuture(false));
   }
 
   private CompletableFuture<Void> handOver() {

@@ -38,26 +38,24 @@ final class RenewalCheck {
         .cluster()
         .memberList()
         .handle((list, failure) -> failure == null && list.header().equals(Header.NONE))
-        .thenCompose(
-            isProxy ->
-                isProxy ? requireRenewal(client, lease, ttl) : ParkingFuture.completedFuture(null));
+        .thenCompose(isProxy ->
+            isProxy ? requireRenewal(client, lease, ttl) : ParkingFuture.completedFuture(null));
   }
 
   private static CompletableFuture<Void> requireRenewal(
       Client client, LeaseId lease, Duration ttl) {
     return renew(client, lease, ATTEMPTS)
-        .handle(
-            (renewed, failure) -> {
-              if (failure != null && Failures.isUnanswered(failure)) {
-                throw Blocking.unchecked(failure);
-              }
-              if (failure == null && renewed.ttl().orElse(Duration.ZERO).compareTo(ttl) < 0) {
-                throw new IllegalStateException(
-                    "etcd's gRPC proxy does not renew the lease of a session, because it has no"
-                        + " login; connect to the members, or through cornerstone grpc-proxy");
-              }
-              return null;
-            });
+        .handle((renewed, failure) -> {
+          if (failure != null && Failures.isUnanswered(failure)) {
+            throw Blocking.unchecked(failure);
+          }
+          if (failure == null && renewed.ttl().orElse(Duration.ZERO).compareTo(ttl) < 0) {
+            throw new IllegalStateException(
+                "etcd's gRPC proxy does not renew the lease of a session, because it has no"
+                    + " login; connect to the members, or through cornerstone grpc-proxy");
+          }
+          return null;
+        });
   }
 
   private static CompletableFuture<KeepAliveResult> renew(
@@ -66,10 +64,9 @@ final class RenewalCheck {
         .leases()
         .withTimeout(ANSWER_TIMEOUT)
         .keepAliveOnce(lease)
-        .exceptionallyCompose(
-            failure ->
-                Failures.isUnanswered(failure) && attempts > 1
-                    ? renew(client, lease, attempts - 1)
-                    : ParkingFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Failures.isUnanswered(failure) && attempts > 1
+                ? renew(client, lease, attempts - 1)
+                : ParkingFuture.failedFuture(failure));
   }
 }

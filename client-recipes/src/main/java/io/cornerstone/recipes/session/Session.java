@@ -97,11 +97,10 @@ public final class Session implements AutoCloseable {
     var unused =
         keepAlive
             .ended()
-            .thenAccept(
-                last -> {
-                  states.finish();
-                  ended(last);
-                });
+            .thenAccept(last -> {
+              states.finish();
+              ended(last);
+            });
   }
 
   private static ChangeListeners<LeaseState> stateListeners(Client client) {
@@ -153,35 +152,33 @@ public final class Session implements AutoCloseable {
         client
             .leases()
             .grantAndKeepAlive(ttl, states::report)
-            .whenComplete(
-                (keepAlive, failure) -> {
-                  if (failure != null) {
-                    result.completeExceptionally(Failures.unwrap(failure));
-                    return;
-                  }
-                  Session session = new Session(client, keepAlive, states, 0, attachments);
-                  boolean isLate = keepAlive.remaining().compareTo(ttl.dividedBy(3)) < 0;
-                  if (isLate && mayReplace && !result.isDone()) {
-                    session.closeAsync();
-                    grant(client, ttl, attachments, result, false);
-                  } else {
-                    handOut(session, ttl, result);
-                  }
-                });
+            .whenComplete((keepAlive, failure) -> {
+              if (failure != null) {
+                result.completeExceptionally(Failures.unwrap(failure));
+                return;
+              }
+              Session session = new Session(client, keepAlive, states, 0, attachments);
+              boolean isLate = keepAlive.remaining().compareTo(ttl.dividedBy(3)) < 0;
+              if (isLate && mayReplace && !result.isDone()) {
+                session.closeAsync();
+                grant(client, ttl, attachments, result, false);
+              } else {
+                handOut(session, ttl, result);
+              }
+            });
   }
 
   private static void handOut(Session session, Duration ttl, CompletableFuture<Session> result) {
     var unused =
         RenewalCheck.run(session.client, session.leaseId(), ttl)
-            .whenComplete(
-                (done, refusal) -> {
-                  if (refusal != null) {
-                    session.closeAsync();
-                    result.completeExceptionally(Failures.unwrap(refusal));
-                  } else if (!result.complete(session)) {
-                    session.closeAsync();
-                  }
-                });
+            .whenComplete((done, refusal) -> {
+              if (refusal != null) {
+                session.closeAsync();
+                result.completeExceptionally(Failures.unwrap(refusal));
+              } else if (!result.complete(session)) {
+                session.closeAsync();
+              }
+            });
   }
 
   /**
@@ -201,14 +198,13 @@ public final class Session implements AutoCloseable {
     // The keys that the former process left were named when the store had fewer revisions.
     var unused =
         currentRevision(client)
-            .whenComplete(
-                (revision, failure) -> {
-                  if (failure != null) {
-                    result.completeExceptionally(Failures.unwrap(failure));
-                  } else if (!result.isDone()) {
-                    resume(client, lease, revision << SUFFIXES_PER_REVISION_LOG, result);
-                  }
-                });
+            .whenComplete((revision, failure) -> {
+              if (failure != null) {
+                result.completeExceptionally(Failures.unwrap(failure));
+              } else if (!result.isDone()) {
+                resume(client, lease, revision << SUFFIXES_PER_REVISION_LOG, result);
+              }
+            });
     return result;
   }
 
@@ -217,14 +213,13 @@ public final class Session implements AutoCloseable {
     return UrgentReads.of(client)
         .get(KeyRange.single("session"), GetOptions.DEFAULT.withCountOnly())
         .thenApply(GetResult::revision)
-        .exceptionallyCompose(
-            failure ->
-                Failures.isDenied(failure)
-                    ? client
-                        .leases()
-                        .grant(Duration.ofSeconds(1))
-                        .thenApply(granted -> granted.header().revision())
-                    : ParkingFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Failures.isDenied(failure)
+                ? client
+                    .leases()
+                    .grant(Duration.ofSeconds(1))
+                    .thenApply(granted -> granted.header().revision())
+                : ParkingFuture.failedFuture(failure));
   }
 
   private static void resume(
@@ -240,14 +235,13 @@ public final class Session implements AutoCloseable {
     Registration confirmation = session.onState(state -> session.resumed(result));
     Registration end = session.onEnded(last -> result.completeExceptionally(session.expired()));
     var unused =
-        result.whenComplete(
-            (resumed, failure) -> {
-              confirmation.close();
-              end.close();
-              if (failure != null) {
-                session.detach();
-              }
-            });
+        result.whenComplete((resumed, failure) -> {
+          confirmation.close();
+          end.close();
+          if (failure != null) {
+            session.detach();
+          }
+        });
     session.resumed(result);
   }
 
@@ -444,16 +438,15 @@ public final class Session implements AutoCloseable {
                 client,
                 () -> client.leases().revoke(leaseId()),
                 failure -> deadline.leftNanos() == 0)
-            .whenComplete(
-                (answer, failure) -> {
-                  if (failure == null
-                      || Failures.is(failure, EtcdError.LEASE_NOT_FOUND)
-                      || Failures.isClientClosed(failure)) {
-                    revoked.complete(null);
-                  } else {
-                    revoked.completeExceptionally(failure);
-                  }
-                });
+            .whenComplete((answer, failure) -> {
+              if (failure == null
+                  || Failures.is(failure, EtcdError.LEASE_NOT_FOUND)
+                  || Failures.isClientClosed(failure)) {
+                revoked.complete(null);
+              } else {
+                revoked.completeExceptionally(failure);
+              }
+            });
   }
 
   /**

@@ -142,16 +142,14 @@ public final class SessionKeeper implements AutoCloseable {
     // The session of the event may have ended since.
     Registration opened = onSession(session -> current().ifPresent(next::complete));
     Registration ended =
-        onEnded(
-            () ->
-                next.completeExceptionally(
-                    new SessionExpiredException("the session keeper or its client is closed")));
+        onEnded(() ->
+            next.completeExceptionally(
+                new SessionExpiredException("the session keeper or its client is closed")));
     var unused =
-        next.whenComplete(
-            (session, failure) -> {
-              opened.close();
-              ended.close();
-            });
+        next.whenComplete((session, failure) -> {
+          opened.close();
+          ended.close();
+        });
     return next;
   }
 
@@ -165,24 +163,22 @@ public final class SessionKeeper implements AutoCloseable {
     requireNonNull(listener, "listener");
     Consumer<Session> added =
         listener::accept; // A distinct object, so that equal listeners are removed separately.
-    steps.execute(
-        () -> {
-          if (state != State.ENDED) {
-            listeners.add(added);
-            if (listener instanceof Handover<? super Session> handover) {
-              handovers.add(handover);
-            }
-          }
-          if (current != null) {
-            inform(added, current);
-          }
-        });
+    steps.execute(() -> {
+      if (state != State.ENDED) {
+        listeners.add(added);
+        if (listener instanceof Handover<? super Session> handover) {
+          handovers.add(handover);
+        }
+      }
+      if (current != null) {
+        inform(added, current);
+      }
+    });
     return () ->
-        steps.execute(
-            () -> {
-              listeners.remove(added);
-              handovers.remove(listener);
-            });
+        steps.execute(() -> {
+          listeners.remove(added);
+          handovers.remove(listener);
+        });
   }
 
   /**
@@ -285,13 +281,12 @@ public final class SessionKeeper implements AutoCloseable {
   }
 
   private void inform(Consumer<? super Session> listener, Session session) {
-    steps.deliver(
-        () -> {
-          Listeners.callLogged(
-              LOG,
-              "a listener for new sessions threw; the others are still called",
-              () -> listener.accept(session));
-        });
+    steps.deliver(() -> {
+      Listeners.callLogged(
+          LOG,
+          "a listener for new sessions threw; the others are still called",
+          () -> listener.accept(session));
+    });
   }
 
   private void reopen() {
@@ -339,14 +334,13 @@ public final class SessionKeeper implements AutoCloseable {
    * the session stay until its TTL has passed.
    */
   public void detach() {
-    steps.execute(
-        () -> {
-          end();
-          steps.whenDone(lastOpening, Session::detach, none -> {});
-          if (previous != null) {
-            previous.detach();
-          }
-        });
+    steps.execute(() -> {
+      end();
+      steps.whenDone(lastOpening, Session::detach, none -> {});
+      if (previous != null) {
+        previous.detach();
+      }
+    });
     current().ifPresent(Session::detach); // At once, even if another thread runs the step.
   }
 
@@ -354,14 +348,13 @@ public final class SessionKeeper implements AutoCloseable {
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
     CompletableFuture<Void> closed = new ParkingFuture<>();
-    steps.execute(
-        () -> {
-          end();
-          steps.whenDone(
-              lastOpening.exceptionally(none -> null).thenCompose(SessionKeeper::closeIfPresent),
-              done -> steps.deliver(() -> closed.complete(null)),
-              failure -> steps.deliver(() -> closed.completeExceptionally(failure)));
-        });
+    steps.execute(() -> {
+      end();
+      steps.whenDone(
+          lastOpening.exceptionally(none -> null).thenCompose(SessionKeeper::closeIfPresent),
+          done -> steps.deliver(() -> closed.complete(null)),
+          failure -> steps.deliver(() -> closed.completeExceptionally(failure)));
+    });
     current().ifPresent(Session::closeAsync); // At once, even if another thread runs the step.
     return closed;
   }

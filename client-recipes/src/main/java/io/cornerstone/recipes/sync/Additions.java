@@ -77,13 +77,12 @@ final class Additions {
 
   CompletableFuture<Long> add(long delta) {
     Addition addition = new Addition(delta, new ParkingFuture<>());
-    serial.execute(
-        () -> {
-          waiting.add(addition);
-          if (waiting.size() == 1) {
-            sendNext();
-          }
-        });
+    serial.execute(() -> {
+      waiting.add(addition);
+      if (waiting.size() == 1) {
+        sendNext();
+      }
+    });
     return addition.result();
   }
 

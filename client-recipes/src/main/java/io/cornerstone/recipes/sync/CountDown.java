@@ -59,12 +59,10 @@ public final class CountDown {
    * @return the number of remaining events
    */
   public CompletableFuture<Long> countDown() {
-    return value.update(
-        missing ->
-            Math.max(
-                0,
-                missing.orElseThrow(() -> new IllegalStateException("the latch was not started"))
-                    - 1));
+    return value.update(missing ->
+        Math.max(
+            0,
+            missing.orElseThrow(() -> new IllegalStateException("the latch was not started")) - 1));
   }
 
   /**

@@ -89,14 +89,13 @@ public final class Counter {
     // If another writer has just stored this very number, all its rivals would write again in turn.
     BooleanSupplier isStoredByOther = () -> expected == number && matches.get() > 1;
     return value
-        .replace(
-            present -> {
-              if (present.orElse(0L) != expected) {
-                return Optional.empty();
-              }
-              matches.incrementAndGet();
-              return isStoredByOther.getAsBoolean() ? Optional.empty() : Optional.of(number);
-            })
+        .replace(present -> {
+          if (present.orElse(0L) != expected) {
+            return Optional.empty();
+          }
+          matches.incrementAndGet();
+          return isStoredByOther.getAsBoolean() ? Optional.empty() : Optional.of(number);
+        })
         .thenApply(written -> written.isPresent() || isStoredByOther.getAsBoolean());
   }
 

@@ -69,14 +69,13 @@ public final class IdGenerator {
                 () -> reserved.add(count),
                 // After an unknown outcome, a block remains unused at worst.
                 failure -> !(failure instanceof IndeterminateException))
-            .whenComplete(
-                (end, failure) -> {
-                  if (failure == null) {
-                    reserved(end);
-                  } else {
-                    failed(failure);
-                  }
-                });
+            .whenComplete((end, failure) -> {
+              if (failure == null) {
+                reserved(end);
+              } else {
+                failed(failure);
+              }
+            });
   }
 
   private void reserved(long end) {

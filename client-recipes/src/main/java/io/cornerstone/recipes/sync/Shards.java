@@ -53,10 +53,9 @@ final class Shards implements Additions.Layout {
         .min(
             Comparator.comparingLong(
                 key -> stored.get(key) == null ? 0 : stored.get(key).modRevision()))
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    "all keys " + Printable.of(prefix.utf8()) + "* hold other data"));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                "all keys " + Printable.of(prefix.utf8()) + "* hold other data"));
   }
 
   /** The number of a shard; empty for a foreign key or value. */

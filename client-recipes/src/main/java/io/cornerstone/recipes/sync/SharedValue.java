@@ -95,11 +95,8 @@ public final class SharedValue<T> {
         .then(Op.put(key, codec.encode(next.get())))
         .otherwise(Op.get(key))
         .commit()
-        .thenCompose(
-            done ->
-                done.succeeded()
-                    ? ParkingFuture.completedFuture(next)
-                    : replace(done.get(0), change));
+        .thenCompose(done ->
+            done.succeeded() ? ParkingFuture.completedFuture(next) : replace(done.get(0), change));
   }
 
   private Optional<T> decode(GetResult read) {

@@ -227,13 +227,12 @@ class AgeCostTest {
             app -> {
               CoordinatedTimers<String> timers = app.timers();
               timers.set("far", Schedule.at(app.in(MONTH.multipliedBy(2))), "");
-              return app.handling(
-                  number -> {
-                    timers.set("moved", Schedule.at(app.in(MONTH)), "");
-                    timers.set("cancelled" + number, Schedule.at(app.in(MONTH)), "");
-                    timers.cancel("cancelled" + number);
-                    timers.set("k" + number, Schedule.at(app.in(SOON)), "");
-                  });
+              return app.handling(number -> {
+                timers.set("moved", Schedule.at(app.in(MONTH)), "");
+                timers.set("cancelled" + number, Schedule.at(app.in(MONTH)), "");
+                timers.cancel("cancelled" + number);
+                timers.set("k" + number, Schedule.at(app.in(SOON)), "");
+              });
             }));
   }
 

@@ -70,11 +70,10 @@ final class Visits {
         (proxy, method, arguments) -> {
           Object result = call(txn, method, arguments);
           if (result instanceof CompletableFuture<?> answer) {
-            return answer.thenApply(
-                done -> {
-                  visit(content, (TxnResult) done);
-                  return done;
-                });
+            return answer.thenApply(done -> {
+              visit(content, (TxnResult) done);
+              return done;
+            });
           } else if (!(result instanceof Txn next)) {
             return result;
           } else if (Set.of("when", "then", "otherwise", "guardedBy").contains(method.getName())) {

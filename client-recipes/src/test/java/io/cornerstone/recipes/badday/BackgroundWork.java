@@ -25,18 +25,17 @@ final class BackgroundWork implements LeaderTask.Listener, Partitions.Listener {
   public void onElected(CoordinatedHold hold) {
     thread = new CompletableFuture<>();
     ended =
-        app.onThread(
-            () -> {
-              thread.complete(Thread.currentThread());
-              try {
-                app.workForever();
-              } catch (InterruptedException stopped) {
-                // The listener has asked for it.
-              } catch (RuntimeException e) {
-                hold.release();
-                throw e;
-              }
-            });
+        app.onThread(() -> {
+          thread.complete(Thread.currentThread());
+          try {
+            app.workForever();
+          } catch (InterruptedException stopped) {
+            // The listener has asked for it.
+          } catch (RuntimeException e) {
+            hold.release();
+            throw e;
+          }
+        });
   }
 
   @Override

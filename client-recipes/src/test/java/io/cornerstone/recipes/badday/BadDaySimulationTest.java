@@ -206,10 +206,9 @@ class BadDaySimulationTest {
           day.site.pass(3);
           day.site.grant();
           day.failureOf(call)
-              .ifPresent(
-                  failure ->
-                      assertThat(failure)
-                          .isInstanceOfAny(EtcdException.class, HoldLostException.class));
+              .ifPresent(failure ->
+                  assertThat(failure)
+                      .isInstanceOfAny(EtcdException.class, HoldLostException.class));
           if (!row.kind().runsInCaller()) {
             day.expectDone("meanwhile");
           }

@@ -62,9 +62,8 @@ class FollowersSimulationTest {
           site.pass(1);
           assertThat(calls).isEqualTo(values.subList(1, 11));
           assertThat(seen)
-              .allSatisfy(
-                  own ->
-                      assertThat(own).isNotEmpty().isEqualTo(values.subList(11 - own.size(), 11)));
+              .allSatisfy(own ->
+                  assertThat(own).isNotEmpty().isEqualTo(values.subList(11 - own.size(), 11)));
         });
   }
 

@@ -95,15 +95,13 @@ final class Instance {
     Coordinator next =
         Coordinator.of(coordinator.client(), CoordinatorOptions.DEFAULT.withInstanceName(name));
     leader = next;
-    return onThread(
-        () -> {
-          if (previous != null) {
-            previous.close();
-          }
-          next.lead(
-                  Row.NAME, hold -> Deadline.never(next.client()).await(new CompletableFuture<>()))
-              .awaitLeadership(Row.WAIT);
-        });
+    return onThread(() -> {
+      if (previous != null) {
+        previous.close();
+      }
+      next.lead(Row.NAME, hold -> Deadline.never(next.client()).await(new CompletableFuture<>()))
+          .awaitLeadership(Row.WAIT);
+    });
   }
 
   private void throwIfPoisoned(String input) {
@@ -117,15 +115,14 @@ final class Instance {
     CompletableFuture<Void> result = new CompletableFuture<>();
     Environment.of(coordinator.client())
         .threads("caller")
-        .execute(
-            () -> {
-              try {
-                step.run();
-                result.complete(null);
-              } catch (Throwable e) {
-                result.completeExceptionally(e);
-              }
-            });
+        .execute(() -> {
+          try {
+            step.run();
+            result.complete(null);
+          } catch (Throwable e) {
+            result.completeExceptionally(e);
+          }
+        });
     return result;
   }
 }

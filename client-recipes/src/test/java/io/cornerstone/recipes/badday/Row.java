@@ -200,20 +200,17 @@ record Row(String title, Kind kind, Start start, Input input) {
   }
 
   private static CompletableFuture<?> passBarrier(Instance app, Instance peer, String text) {
-    return app.onThread(
-        () -> {
-          peer.coordinator.barrier(NAME).raise();
-          CompletableFuture<?> lowered =
-              peer.onThread(
-                  () -> {
-                    peer.sleep();
-                    peer.coordinator.barrier(NAME).lower();
-                  });
-          app.coordinator.barrier(NAME).await(WAIT);
-          assertThat(
-                  Deadline.after(Duration.ofMillis(500), app.coordinator.client()).await(lowered))
-              .isTrue();
-          app.work(text);
-        });
+    return app.onThread(() -> {
+      peer.coordinator.barrier(NAME).raise();
+      CompletableFuture<?> lowered =
+          peer.onThread(() -> {
+            peer.sleep();
+            peer.coordinator.barrier(NAME).lower();
+          });
+      app.coordinator.barrier(NAME).await(WAIT);
+      assertThat(Deadline.after(Duration.ofMillis(500), app.coordinator.client()).await(lowered))
+          .isTrue();
+      app.work(text);
+    });
   }
 }

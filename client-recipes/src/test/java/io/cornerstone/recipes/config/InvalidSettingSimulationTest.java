@@ -55,78 +55,73 @@ class InvalidSettingSimulationTest {
 
   @Test
   void aLookupThrowsUntilTheValueIsCorrectedAndLeavesNoWatcher() {
-    run(
-        scene -> {
-          scene.put("8");
-          scene.put("many");
+    run(scene -> {
+      scene.put("8");
+      scene.put("many");
 
-          for (int i = 0; i < 2; i++) {
-            assertThatThrownBy(scene::lookUp)
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContainingAll("threads", "store a valid value")
-                .hasCauseInstanceOf(IllegalArgumentException.class);
-          }
-          scene.world.advance(SETTLED);
-          assertThat(scene.world.await(scene.app.client().diagnose()).watches().users()).isZero();
+      for (int i = 0; i < 2; i++) {
+        assertThatThrownBy(scene::lookUp)
+            .isInstanceOf(IllegalStateException.class)
+            .hasMessageContainingAll("threads", "store a valid value")
+            .hasCauseInstanceOf(IllegalArgumentException.class);
+      }
+      scene.world.advance(SETTLED);
+      assertThat(scene.world.await(scene.app.client().diagnose()).watches().users()).isZero();
 
-          scene.put("9");
-          assertThat(scene.lookUp().get()).isEqualTo(9);
-        });
+      scene.put("9");
+      assertThat(scene.lookUp().get()).isEqualTo(9);
+    });
   }
 
   @Test
   void aStartInAnOutageKeepsTheDefaultUntilTheValueIsCorrected() {
-    run(
-        scene -> {
-          scene.put("many");
-          CoordinatedConfig<Long> config = scene.lookUpInAnOutage();
-          assertThat(config.get()).isEqualTo(DEFAULT);
-          assertThatThrownBy(scene::lookUp).isInstanceOf(IllegalStateException.class);
+    run(scene -> {
+      scene.put("many");
+      CoordinatedConfig<Long> config = scene.lookUpInAnOutage();
+      assertThat(config.get()).isEqualTo(DEFAULT);
+      assertThatThrownBy(scene::lookUp).isInstanceOf(IllegalStateException.class);
 
-          scene.put("9");
-          assertThat(config.get()).isEqualTo(9);
-          assertThat(scene.world.await(config.async().ready()).get()).isEqualTo(9);
-        });
+      scene.put("9");
+      assertThat(config.get()).isEqualTo(9);
+      assertThat(scene.world.await(config.async().ready()).get()).isEqualTo(9);
+    });
   }
 
   @Test
   void aValueThatWasReadAfterAStartInAnOutageServesALaterLookup() {
-    run(
-        scene -> {
-          scene.put("8");
-          assertThat(scene.lookUpInAnOutage().get()).isEqualTo(8);
-          scene.put("many");
+    run(scene -> {
+      scene.put("8");
+      assertThat(scene.lookUpInAnOutage().get()).isEqualTo(8);
+      scene.put("many");
 
-          assertThat(scene.lookUp().get()).isEqualTo(8);
-        });
+      assertThat(scene.lookUp().get()).isEqualTo(8);
+    });
   }
 
   @Test
   void theDefaultOfAnAbsentKeyServesALaterLookup() {
-    run(
-        scene -> {
-          CoordinatedConfig<Long> running = scene.lookUp();
-          scene.put("many");
+    run(scene -> {
+      CoordinatedConfig<Long> running = scene.lookUp();
+      scene.put("many");
 
-          assertThat(scene.lookUp().get()).isEqualTo(DEFAULT);
-          assertThat(scene.lookUp().get()).isEqualTo(DEFAULT);
-          assertThat(running.get()).isEqualTo(DEFAULT);
-        });
+      assertThat(scene.lookUp().get()).isEqualTo(DEFAULT);
+      assertThat(scene.lookUp().get()).isEqualTo(DEFAULT);
+      assertThat(running.get()).isEqualTo(DEFAULT);
+    });
   }
 
   @Test
   void theAsynchronousRecipeIsNotReady() {
-    run(
-        scene -> {
-          scene.put("many");
-          var config = LiveConfig.openWithDefault(scene.admin, "threads", DECIMAL, DEFAULT);
-          var ready = config.ready();
-          scene.world.await("the answer", ready::isDone);
+    run(scene -> {
+      scene.put("many");
+      var config = LiveConfig.openWithDefault(scene.admin, "threads", DECIMAL, DEFAULT);
+      var ready = config.ready();
+      scene.world.await("the answer", ready::isDone);
 
-          assertThatThrownBy(ready::join).hasCauseInstanceOf(IllegalStateException.class);
-          assertThat(config.get()).isEqualTo(DEFAULT);
-          scene.world.await(scene.admin.kv().delete("threads"));
-          scene.world.await("the deletion", () -> !config.ready().isCompletedExceptionally());
-        });
+      assertThatThrownBy(ready::join).hasCauseInstanceOf(IllegalStateException.class);
+      assertThat(config.get()).isEqualTo(DEFAULT);
+      scene.world.await(scene.admin.kv().delete("threads"));
+      scene.world.await("the deletion", () -> !config.ready().isCompletedExceptionally());
+    });
   }
 }

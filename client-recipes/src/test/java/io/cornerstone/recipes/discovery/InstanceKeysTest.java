@@ -77,40 +77,38 @@ class InstanceKeysTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void keysThatArriveDuringAReadAreJudgedAtItsEnd(boolean isCutOff) {
-    simulate(
-        rig -> {
-          if (isCutOff) {
-            rig.world.isolate(rig.process);
-          }
-          for (String name : List.of("api/a-1", "api/host", "api/shard-1")) {
-            rig.add(name);
-            rig.update();
-          }
-          assertThat(rig.reports).isEmpty();
+    simulate(rig -> {
+      if (isCutOff) {
+        rig.world.isolate(rig.process);
+      }
+      for (String name : List.of("api/a-1", "api/host", "api/shard-1")) {
+        rig.add(name);
+        rig.update();
+      }
+      assertThat(rig.reports).isEmpty();
 
-          rig.awaitReports(1);
-          assertThat(rig.reports).containsExactly(List.of("api/a-1", "api/host"));
-        });
+      rig.awaitReports(1);
+      assertThat(rig.reports).containsExactly(List.of("api/a-1", "api/host"));
+    });
   }
 
   @Test
   void aDeletionDoesNotWaitForARead() {
-    simulate(
-        rig -> {
-          rig.add("api/a-1");
-          rig.add("api/c-1");
-          rig.update();
-          rig.awaitReports(1);
-          rig.add("api/b-1");
-          rig.update();
+    simulate(rig -> {
+      rig.add("api/a-1");
+      rig.add("api/c-1");
+      rig.update();
+      rig.awaitReports(1);
+      rig.add("api/b-1");
+      rig.update();
 
-          rig.changes.put(Bytes.of("api/c-1"), Optional.empty());
-          rig.add("api/d-1");
-          rig.update();
+      rig.changes.put(Bytes.of("api/c-1"), Optional.empty());
+      rig.add("api/d-1");
+      rig.update();
 
-          assertThat(rig.reports).hasSize(2);
-          assertThat(rig.reports.get(1)).contains("api/a-1").doesNotContain("api/c-1");
-        });
+      assertThat(rig.reports).hasSize(2);
+      assertThat(rig.reports.get(1)).contains("api/a-1").doesNotContain("api/c-1");
+    });
   }
 
   /** Allocated bytes stand for work here, since the load of the machine does not change them. */
@@ -118,23 +116,22 @@ class InstanceKeysTest {
   @ValueSource(ints = {200, 2_000})
   void aKeyThatArrivesDuringAReadCostsTheSameForAnySize(int size) {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    simulate(
-        rig -> {
-          for (int i = 0; i < size; i++) {
-            rig.add("api/a-" + i);
-            if (i < 2 || i == size - 1) {
-              rig.update();
-            }
-          }
-          rig.add("api/b-1");
-
-          long before = threads.getCurrentThreadAllocatedBytes();
+    simulate(rig -> {
+      for (int i = 0; i < size; i++) {
+        rig.add("api/a-" + i);
+        if (i < 2 || i == size - 1) {
           rig.update();
-          long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        }
+      }
+      rig.add("api/b-1");
 
-          assertThat(allocated).isBetween(100L, 4_000L);
-          rig.awaitReports(2);
-          assertThat(rig.reports.get(1)).hasSize(size + 1);
-        });
+      long before = threads.getCurrentThreadAllocatedBytes();
+      rig.update();
+      long allocated = threads.getCurrentThreadAllocatedBytes() - before;
+
+      assertThat(allocated).isBetween(100L, 4_000L);
+      rig.awaitReports(2);
+      assertThat(rig.reports.get(1)).hasSize(size + 1);
+    });
   }
 }

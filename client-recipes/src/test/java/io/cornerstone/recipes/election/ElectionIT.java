@@ -199,11 +199,10 @@ class ElectionIT {
   void informsAnObserverThatThrowsOfTheNextChange(Client client) throws Exception {
     Election election = new Election(client, "throwing");
     BlockingQueue<Optional<Leader>> seen = new LinkedBlockingQueue<>();
-    election.observe(
-        leader -> {
-          seen.add(leader);
-          throw new IllegalStateException("an observer of the test that throws");
-        });
+    election.observe(leader -> {
+      seen.add(leader);
+      throw new IllegalStateException("an observer of the test that throws");
+    });
     assertThat(next(seen)).isEmpty();
 
     try (Session session = Session.open(client, TTL).join()) {

@@ -59,23 +59,22 @@ final class Holder implements AutoCloseable {
   /** Begins to contend for a name. */
   Holder wants(Kind kind, String name) {
     Duration wait = TestCluster.PATIENCE;
-    threads.execute(
-        () -> {
-          try {
-            switch (kind) {
-              case LOCK -> coordinator.lock(name).run(wait, this::work);
-              case TWO_LOCKS -> coordinator.locks(name, name + "-too").run(wait, this::work);
-              case WRITE_LOCK -> coordinator.readWriteLock(name).write().run(wait, this::work);
-              case PERMIT -> coordinator.semaphore(name, 1).run(wait, this::work);
-              case LEADERSHIP -> coordinator.lead(name, this::work);
-              case JOB ->
-                  coordinator.schedule(
-                      name, Schedule.every(Duration.ofSeconds(1)), run -> work(run.hold()));
-            }
-          } catch (Exception e) {
-            hold.completeExceptionally(e);
-          }
-        });
+    threads.execute(() -> {
+      try {
+        switch (kind) {
+          case LOCK -> coordinator.lock(name).run(wait, this::work);
+          case TWO_LOCKS -> coordinator.locks(name, name + "-too").run(wait, this::work);
+          case WRITE_LOCK -> coordinator.readWriteLock(name).write().run(wait, this::work);
+          case PERMIT -> coordinator.semaphore(name, 1).run(wait, this::work);
+          case LEADERSHIP -> coordinator.lead(name, this::work);
+          case JOB ->
+              coordinator.schedule(
+                  name, Schedule.every(Duration.ofSeconds(1)), run -> work(run.hold()));
+        }
+      } catch (Exception e) {
+        hold.completeExceptionally(e);
+      }
+    });
     return this;
   }
 

@@ -47,13 +47,12 @@ class CrowdCostTest {
 
   @Test
   void aReadWriteLockCostsAtMostTwiceAsMuchInALargeCrowd() {
-    assertFlat(
-        name ->
-            (own, index) -> {
-              CoordinatedReadWriteLock lock = own.readWriteLock(name);
-              CoordinatedAccess side = index % 10 == 0 ? lock.write() : lock.read();
-              side.run(WAIT, hold -> {});
-            });
+    assertFlat(name ->
+        (own, index) -> {
+          CoordinatedReadWriteLock lock = own.readWriteLock(name);
+          CoordinatedAccess side = index % 10 == 0 ? lock.write() : lock.read();
+          side.run(WAIT, hold -> {});
+        });
   }
 
   /** A member enters, reads the mark, confirms its key, leaves, and looks for stragglers. */
@@ -176,15 +175,14 @@ class CrowdCostTest {
       calls.add(call);
       Environment.of(own.client())
           .threads("caller")
-          .execute(
-              () -> {
-                try {
-                  use.run(own, index);
-                  call.complete(null);
-                } catch (Exception e) {
-                  call.completeExceptionally(e);
-                }
-              });
+          .execute(() -> {
+            try {
+              use.run(own, index);
+              call.complete(null);
+            } catch (Exception e) {
+              call.completeExceptionally(e);
+            }
+          });
     }
     calls.forEach(fleet.world::await);
   }

@@ -167,14 +167,13 @@ enum FleetRecipe {
     private void inBackground(Coordinator own, Step step) {
       Environment.of(own.client())
           .threads("caller")
-          .execute(
-              () -> {
-                try {
-                  step.run();
-                } catch (Exception e) {
-                  fleet.world.log("a caller has ended: %s", e); // It is closed, or never done.
-                }
-              });
+          .execute(() -> {
+            try {
+              step.run();
+            } catch (Exception e) {
+              fleet.world.log("a caller has ended: %s", e); // It is closed, or never done.
+            }
+          });
     }
 
     private void contend(Coordinator own, CoordinatedAccess access) {
@@ -317,12 +316,11 @@ enum FleetRecipe {
     }
 
     private int doubleBarrier() {
-      return each(
-          own -> {
-            var barrier = own.doubleBarrier("d", instances.size());
-            barrier.enter(LONG);
-            barrier.leave(LONG);
-          });
+      return each(own -> {
+        var barrier = own.doubleBarrier("d", instances.size());
+        barrier.enter(LONG);
+        barrier.leave(LONG);
+      });
     }
   }
 }

@@ -55,11 +55,10 @@ class ServiceNameResolverIT {
 
       Service<Endpoint> service = new Service<>(client, "services/kv", Endpoint.CODEC);
       ServiceRegistration<Endpoint> instance = service.register(sessions, Endpoint.of(address));
-      assertThatThrownBy(
-              () ->
-                  kv.withWaitForReady()
-                      .withDeadlineAfter(30, SECONDS)
-                      .range(RangeRequest.getDefaultInstance()))
+      assertThatThrownBy(() ->
+              kv.withWaitForReady()
+                  .withDeadlineAfter(30, SECONDS)
+                  .range(RangeRequest.getDefaultInstance()))
           .extracting(failure -> Status.fromThrowable(failure).getCode())
           .as("the cluster answers that the request has no key")
           .isEqualTo(Status.Code.INVALID_ARGUMENT);

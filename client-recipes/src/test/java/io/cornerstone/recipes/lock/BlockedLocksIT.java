@@ -56,12 +56,11 @@ class BlockedLocksIT {
     CompletableFuture<Hold> second = mutex.acquire();
     Queues.await(client, "shared", 3);
     CompletableFuture<String> thread =
-        first.thenApply(
-            hold -> {
-              hold.release();
-              second.join().release();
-              return Thread.currentThread().getName();
-            });
+        first.thenApply(hold -> {
+          hold.release();
+          second.join().release();
+          return Thread.currentThread().getName();
+        });
 
     holder.release();
 
@@ -115,11 +114,10 @@ class BlockedLocksIT {
 
     Hold polite = get(mutex.acquire());
     CompletableFuture<ReleaseRequest> received = new CompletableFuture<>();
-    polite.onReleaseRequested(
-        request -> {
-          received.complete(request);
-          polite.release();
-        });
+    polite.onReleaseRequested(request -> {
+      received.complete(request);
+      polite.release();
+    });
     assertThat(get(asking.requestRelease("maintenance", Duration.ofSeconds(30)))).isTrue();
     assertThat(get(received)).isEqualTo(new ReleaseRequest("maintenance", Duration.ofSeconds(30)));
 
@@ -191,11 +189,10 @@ class BlockedLocksIT {
     Hold hold = get(mutex.acquire());
     assertThat(hold.key()).isEqualTo(earlier.key());
     CompletableFuture<String> reason = new CompletableFuture<>();
-    hold.onReleaseRequested(
-        request -> {
-          reason.complete(request.reason());
-          hold.release();
-        });
+    hold.onReleaseRequested(request -> {
+      reason.complete(request.reason());
+      hold.release();
+    });
 
     get(new Mutex(other, "reused").requestRelease("to this holder", Duration.ofSeconds(30)));
 

@@ -75,182 +75,172 @@ class CohortMutexTest {
 
   @Test
   void aTurnCostsTheSameForAnyNumberOfCallers() {
-    simulate(
-        () -> {
-          for (int callers : new int[] {10, 100}) {
-            tapped.calls.clear();
-            var requests = Stream.generate(cohort::acquire).limit(callers).toList();
-            for (CompletableFuture<Hold> request : requests) {
-              Hold hold = world.await(request);
-              assertThat(requests.stream().filter(r -> r.isDone() && r.join().isHeld())).hasSize(1);
-              assertThat(world.await(hold.release())).isEqualTo(ReleaseOutcome.RELEASED);
-            }
-            assertThat(tapped.calls).hasSize(2);
-          }
-        });
+    simulate(() -> {
+      for (int callers : new int[] {10, 100}) {
+        tapped.calls.clear();
+        var requests = Stream.generate(cohort::acquire).limit(callers).toList();
+        for (CompletableFuture<Hold> request : requests) {
+          Hold hold = world.await(request);
+          assertThat(requests.stream().filter(r -> r.isDone() && r.join().isHeld())).hasSize(1);
+          assertThat(world.await(hold.release())).isEqualTo(ReleaseOutcome.RELEASED);
+        }
+        assertThat(tapped.calls).hasSize(2);
+      }
+    });
   }
 
   @Test
   void anotherProcessWaitsForOneTurn() {
-    simulate(
-        () -> {
-          Hold first = world.await(cohort.acquire());
-          CompletableFuture<Hold> other = waiting(plain.acquire());
-          CompletableFuture<Hold> second = waiting(cohort.acquire());
-          CompletableFuture<Hold> third = waiting(cohort.acquire());
-          first.release();
-          assertThat(world.await(second).fencingToken()).isEqualTo(first.fencingToken());
-          world.advance(TURN);
-          assertThat(other).isNotDone();
+    simulate(() -> {
+      Hold first = world.await(cohort.acquire());
+      CompletableFuture<Hold> other = waiting(plain.acquire());
+      CompletableFuture<Hold> second = waiting(cohort.acquire());
+      CompletableFuture<Hold> third = waiting(cohort.acquire());
+      first.release();
+      assertThat(world.await(second).fencingToken()).isEqualTo(first.fencingToken());
+      world.advance(TURN);
+      assertThat(other).isNotDone();
 
-          second.join().release();
+      second.join().release();
 
-          assertThat(world.await(other).fencingToken()).isGreaterThan(first.fencingToken());
-          waiting(third);
-          other.join().release();
-          assertThat(world.await(third).fencingToken()).isGreaterThan(other.join().fencingToken());
-        });
+      assertThat(world.await(other).fencingToken()).isGreaterThan(first.fencingToken());
+      waiting(third);
+      other.join().release();
+      assertThat(world.await(third).fencingToken()).isGreaterThan(other.join().fencingToken());
+    });
   }
 
   @Test
   void aReleasedHoldHasNoPartInTheRestOfTheTurn() {
-    simulate(
-        () -> {
-          Hold first = world.await(cohort.acquire());
-          CompletableFuture<LossCause> lost = first.lost();
-          CompletableFuture<Hold> next = waiting(cohort.acquire());
-          first.release();
-          Hold second = world.await(next);
-          world.await(first.release());
+    simulate(() -> {
+      Hold first = world.await(cohort.acquire());
+      CompletableFuture<LossCause> lost = first.lost();
+      CompletableFuture<Hold> next = waiting(cohort.acquire());
+      first.release();
+      Hold second = world.await(next);
+      world.await(first.release());
 
-          assertThat(first.remaining()).isZero();
-          assertThat(writes(first)).isFalse();
-          assertThat(writes(second)).isTrue();
-          world.await(client.kv().delete(second.key()));
-          assertThat(world.await(second.lost())).isEqualTo(LossCause.KEY_DELETED);
-          waiting(lost);
-        });
+      assertThat(first.remaining()).isZero();
+      assertThat(writes(first)).isFalse();
+      assertThat(writes(second)).isTrue();
+      world.await(client.kv().delete(second.key()));
+      assertThat(world.await(second.lost())).isEqualTo(LossCause.KEY_DELETED);
+      waiting(lost);
+    });
   }
 
   @Test
   void waitersDoNotNeedTheReleaseOfALostHold() {
-    simulate(
-        () -> {
-          Hold first = world.await(cohort.acquire());
-          CompletableFuture<Hold> second = waiting(cohort.acquire());
-          CompletableFuture<Hold> third = waiting(cohort.acquire());
+    simulate(() -> {
+      Hold first = world.await(cohort.acquire());
+      CompletableFuture<Hold> second = waiting(cohort.acquire());
+      CompletableFuture<Hold> third = waiting(cohort.acquire());
 
-          world.await(client.kv().delete(first.key()));
+      world.await(client.kv().delete(first.key()));
 
-          assertThat(world.await(second).fencingToken()).isGreaterThan(first.fencingToken());
-          assertThat(world.await(first.release())).isEqualTo(ReleaseOutcome.ALREADY_LOST);
-          waiting(third);
-          world.await(client.leases().revoke(session.leaseId()));
-          assertThat(failureOf(third)).isInstanceOf(SessionExpiredException.class);
-        });
+      assertThat(world.await(second).fencingToken()).isGreaterThan(first.fencingToken());
+      assertThat(world.await(first.release())).isEqualTo(ReleaseOutcome.ALREADY_LOST);
+      waiting(third);
+      world.await(client.leases().revoke(session.leaseId()));
+      assertThat(failureOf(third)).isInstanceOf(SessionExpiredException.class);
+    });
   }
 
   @Test
   void aTryDoesNotWaitForALostHoldEither() {
-    simulate(
-        () -> {
-          Hold first = world.await(cohort.tryAcquire()).orElseThrow();
-          assertThat(world.await(cohort.tryAcquire())).isEmpty();
-          assertThat(world.await(plain.tryAcquire())).isEmpty();
+    simulate(() -> {
+      Hold first = world.await(cohort.tryAcquire()).orElseThrow();
+      assertThat(world.await(cohort.tryAcquire())).isEmpty();
+      assertThat(world.await(plain.tryAcquire())).isEmpty();
 
-          world.await(client.kv().delete(first.key()));
-          world.await(first.lost());
+      world.await(client.kv().delete(first.key()));
+      world.await(first.lost());
 
-          assertThat(world.await(cohort.tryAcquire())).isPresent();
-        });
+      assertThat(world.await(cohort.tryAcquire())).isPresent();
+    });
   }
 
   @Test
   void callersThatGiveUpLeaveNothing() {
-    simulate(
-        () -> {
-          Hold other = world.await(plain.acquire());
-          assertThat(world.await(cohort.tryAcquire())).isEmpty();
-          assertThat(failureOf(cohort.acquire(MOMENT))).isInstanceOf(TimeoutException.class);
-          world.advance(MOMENT);
-          assertThat(world.await(plain.contenders())).hasSize(1);
-          waiting(cohort.acquire()).cancel(false);
-          CompletableFuture<Hold> patient = cohort.acquire();
-          CompletableFuture<Hold> cancelled = waiting(cohort.acquire());
-          other.release();
-          world.await(patient).release();
-          cancelled.cancel(false);
-          var unused = cancelled.thenAccept(Hold::release);
+    simulate(() -> {
+      Hold other = world.await(plain.acquire());
+      assertThat(world.await(cohort.tryAcquire())).isEmpty();
+      assertThat(failureOf(cohort.acquire(MOMENT))).isInstanceOf(TimeoutException.class);
+      world.advance(MOMENT);
+      assertThat(world.await(plain.contenders())).hasSize(1);
+      waiting(cohort.acquire()).cancel(false);
+      CompletableFuture<Hold> patient = cohort.acquire();
+      CompletableFuture<Hold> cancelled = waiting(cohort.acquire());
+      other.release();
+      world.await(patient).release();
+      cancelled.cancel(false);
+      var unused = cancelled.thenAccept(Hold::release);
 
-          world.await(plain.acquire());
-        });
+      world.await(plain.acquire());
+    });
   }
 
   @Test
   void aReleaseStopsTheWorkBeforeTheNextCallerStarts() {
-    simulate(
-        () -> {
-          Hold first = world.await(cohort.acquire());
-          CompletableFuture<Void> work = new CompletableFuture<>();
-          CompletableFuture<Void> call = first.callAsync(() -> work);
-          CompletableFuture<Boolean> isStopped = cohort.acquire().thenApply(h -> work.isDone());
+    simulate(() -> {
+      Hold first = world.await(cohort.acquire());
+      CompletableFuture<Void> work = new CompletableFuture<>();
+      CompletableFuture<Void> call = first.callAsync(() -> work);
+      CompletableFuture<Boolean> isStopped = cohort.acquire().thenApply(h -> work.isDone());
 
-          first.release();
+      first.release();
 
-          assertThat(world.await(isStopped)).isTrue();
-          assertThat(failureOf(call)).isInstanceOf(HoldLostException.class);
-        });
+      assertThat(world.await(isStopped)).isTrue();
+      assertThat(failureOf(call)).isInstanceOf(HoldLostException.class);
+    });
   }
 
   @Test
   void aForcedReleaseEndsTheTurn() {
-    simulate(
-        () -> {
-          Hold first = world.await(cohort.acquire());
-          CompletableFuture<Void> call = first.callAsync(CompletableFuture::new);
-          CompletableFuture<Hold> other = waiting(plain.acquire());
-          CompletableFuture<Hold> second = waiting(cohort.acquire());
+    simulate(() -> {
+      Hold first = world.await(cohort.acquire());
+      CompletableFuture<Void> call = first.callAsync(CompletableFuture::new);
+      CompletableFuture<Hold> other = waiting(plain.acquire());
+      CompletableFuture<Hold> second = waiting(cohort.acquire());
 
-          assertThat(world.await(plain.requestRelease("now", MOMENT))).isFalse();
+      assertThat(world.await(plain.requestRelease("now", MOMENT))).isFalse();
 
-          assertThat(failureOf(call)).isInstanceOf(HoldLostException.class);
-          world.await(other);
-          first.release();
-          waiting(second);
-          other.join().release();
-          assertThat(world.await(second).isHeld()).isTrue();
-        });
+      assertThat(failureOf(call)).isInstanceOf(HoldLostException.class);
+      world.await(other);
+      first.release();
+      waiting(second);
+      other.join().release();
+      assertThat(world.await(second).isHeld()).isTrue();
+    });
   }
 
   @Test
   void aRefusedReleaseCanBeRepeated() {
-    simulate(
-        () -> {
-          Hold hold = world.await(cohort.acquire());
-          EtcdException refusal = new EtcdException(StatusCode.PERMISSION_DENIED, null, "refused");
-          tapped.failNext("delete", refusal);
-          assertThat(failureOf(hold.release())).hasCause(refusal);
-          CompletableFuture<Hold> next = waiting(cohort.acquire());
+    simulate(() -> {
+      Hold hold = world.await(cohort.acquire());
+      EtcdException refusal = new EtcdException(StatusCode.PERMISSION_DENIED, null, "refused");
+      tapped.failNext("delete", refusal);
+      assertThat(failureOf(hold.release())).hasCause(refusal);
+      CompletableFuture<Hold> next = waiting(cohort.acquire());
 
-          assertThat(world.await(hold.release())).isEqualTo(ReleaseOutcome.RELEASED);
-          assertThat(world.await(next).isHeld()).isTrue();
-        });
+      assertThat(world.await(hold.release())).isEqualTo(ReleaseOutcome.RELEASED);
+      assertThat(world.await(next).isHeld()).isTrue();
+    });
   }
 
   @Test
   void aClosedClientEndsAllWaits() {
-    simulate(
-        () -> {
-          world.await(cohort.acquire());
-          CompletableFuture<Hold> waiter = waiting(cohort.acquire());
+    simulate(() -> {
+      world.await(cohort.acquire());
+      CompletableFuture<Hold> waiter = waiting(cohort.acquire());
 
-          session.client().close();
+      session.client().close();
 
-          assertThat(failureOf(waiter)).isNotNull();
-          assertThat(failureOf(cohort.acquire())).isNotNull();
-          assertThatThrownBy(() -> new CohortMutex(session, "job", Duration.ZERO))
-              .hasMessageContaining("turn must be positive");
-        });
+      assertThat(failureOf(waiter)).isNotNull();
+      assertThat(failureOf(cohort.acquire())).isNotNull();
+      assertThatThrownBy(() -> new CohortMutex(session, "job", Duration.ZERO))
+          .hasMessageContaining("turn must be positive");
+    });
   }
 
   @Test
@@ -284,16 +274,14 @@ class CohortMutexTest {
     void start() {
       var unused =
           Session.open(client, Duration.ofSeconds(5))
-              .thenCompose(
-                  session -> {
-                    CohortMutex mutex = new CohortMutex(session, "job", MOMENT);
-                    return CompletableFuture.allOf(loop(mutex), loop(mutex), loop(mutex))
-                        .whenComplete((never, failure) -> session.closeAsync());
-                  })
-              .whenComplete(
-                  (never, failure) -> {
-                    var unusedTimer = process.executor().schedule(this::start, 1, SECONDS);
-                  });
+              .thenCompose(session -> {
+                CohortMutex mutex = new CohortMutex(session, "job", MOMENT);
+                return CompletableFuture.allOf(loop(mutex), loop(mutex), loop(mutex))
+                    .whenComplete((never, failure) -> session.closeAsync());
+              })
+              .whenComplete((never, failure) -> {
+                var unusedTimer = process.executor().schedule(this::start, 1, SECONDS);
+              });
     }
 
     private CompletableFuture<Void> loop(CohortMutex mutex) {
@@ -306,14 +294,13 @@ class CohortMutexTest {
       }
       CompletableFuture<Void> pause = new CompletableFuture<>();
       var unused = process.executor().schedule(() -> pause.complete(null), 200, MILLISECONDS);
-      return pause.thenCompose(
-          done -> {
-            int index = admitted.indexOf(hold);
-            if (hold.isHeld() && index >= 0 && index < admitted.size() - 1) {
-              overlapped.add(hold);
-            }
-            return hold.release();
-          });
+      return pause.thenCompose(done -> {
+        int index = admitted.indexOf(hold);
+        if (hold.isHeld() && index >= 0 && index < admitted.size() - 1) {
+          overlapped.add(hold);
+        }
+        return hold.release();
+      });
     }
   }
 }

@@ -55,34 +55,32 @@ class ContenderRaceTest {
 
   @Test
   void aTryThatLosesTheLastPermitWritesNothing() {
-    simulate(
-        () -> {
-          Semaphore theirs = new Semaphore(other, "s", 2);
-          world.await(theirs.acquire());
-          CompletableFuture<Void> sawRoom = tapped.holdNextAnswer("commit");
-          CompletableFuture<Optional<Hold>> attempt = new Semaphore(own, "s", 2).tryAcquire();
-          world.advance(MOMENT);
-          Hold last = world.await(theirs.acquire());
+    simulate(() -> {
+      Semaphore theirs = new Semaphore(other, "s", 2);
+      world.await(theirs.acquire());
+      CompletableFuture<Void> sawRoom = tapped.holdNextAnswer("commit");
+      CompletableFuture<Optional<Hold>> attempt = new Semaphore(own, "s", 2).tryAcquire();
+      world.advance(MOMENT);
+      Hold last = world.await(theirs.acquire());
 
-          sawRoom.complete(null);
+      sawRoom.complete(null);
 
-          assertThat(world.await(attempt)).isEmpty();
-          assertThat(revision()).isEqualTo(last.fencingToken());
-        });
+      assertThat(world.await(attempt)).isEmpty();
+      assertThat(revision()).isEqualTo(last.fencingToken());
+    });
   }
 
   @Test
   void aTryThatIsOvertakenAgainAndAgainEntersTheQueue() {
-    simulate(
-        () -> {
-          assertThat(overtakenTry("room", 6)).isPresent();
-          assertThat(keys("room")).hasSize(6);
+    simulate(() -> {
+      assertThat(overtakenTry("room", 6)).isPresent();
+      assertThat(keys("room")).hasSize(6);
 
-          long before = revision();
-          assertThat(overtakenTry("full", 5)).isEmpty();
-          assertThat(keys("full")).extracting(KeyValue::lease).containsOnly(other.leaseId());
-          assertThat(revision()).as("five holds, an entry and its removal").isEqualTo(before + 7);
-        });
+      long before = revision();
+      assertThat(overtakenTry("full", 5)).isEmpty();
+      assertThat(keys("full")).extracting(KeyValue::lease).containsOnly(other.leaseId());
+      assertThat(revision()).as("five holds, an entry and its removal").isEqualTo(before + 7);
+    });
   }
 
   /** Another process takes a permit before each of the first five requests of a try. */

@@ -104,202 +104,190 @@ class KeptWatchesTest {
 
   @Test
   void onlyALongHoldStartsAWatcher() {
-    simulate(
-        () -> {
-          RareDelays.switchOff(world);
-          AtomicInteger started = new AtomicInteger();
-          ownClient.observe(
-              new ClientObserver() {
-                @Override
-                public void watcherStarted() {
-                  started.incrementAndGet();
-                }
-              });
-          Mutex mutex = new Mutex(own, "lock");
+    simulate(() -> {
+      RareDelays.switchOff(world);
+      AtomicInteger started = new AtomicInteger();
+      ownClient.observe(
+          new ClientObserver() {
+            @Override
+            public void watcherStarted() {
+              started.incrementAndGet();
+            }
+          });
+      Mutex mutex = new Mutex(own, "lock");
 
-          Hold brief = world.await(mutex.acquire());
-          world.advance(MOMENT);
-          world.await(brief.release());
-          world.advance(Duration.ofSeconds(1));
-          assertThat(started).hasValue(0);
+      Hold brief = world.await(mutex.acquire());
+      world.advance(MOMENT);
+      world.await(brief.release());
+      world.advance(Duration.ofSeconds(1));
+      assertThat(started).hasValue(0);
 
-          world.await(mutex.acquire());
-          world.advance(Duration.ofSeconds(1));
-          assertThat(started).hasValue(1);
-        });
+      world.await(mutex.acquire());
+      world.advance(Duration.ofSeconds(1));
+      assertThat(started).hasValue(1);
+    });
   }
 
   @Test
   void anIdleWatcherEnds() {
-    simulate(
-        () -> {
-          RareDelays.switchOff(world);
-          waitOnce();
-          assertThat(watchers()).isOne();
+    simulate(() -> {
+      RareDelays.switchOff(world);
+      waitOnce();
+      assertThat(watchers()).isOne();
 
-          world.advance(Duration.ofMillis(300));
+      world.advance(Duration.ofMillis(300));
 
-          assertThat(watchers()).isZero();
-        });
+      assertThat(watchers()).isZero();
+    });
   }
 
   @Test
   void aWatcherOutlastsItsIdleTimeWhileItIsUsedAgain() {
-    simulate(
-        () -> {
-          RareDelays.switchOff(world);
-          waitOnce();
-          Hold holder = heldByOther("lock");
-          CompletableFuture<Hold> waiter = queue(own, "lock");
-          world.advance(Duration.ofSeconds(1));
+    simulate(() -> {
+      RareDelays.switchOff(world);
+      waitOnce();
+      Hold holder = heldByOther("lock");
+      CompletableFuture<Hold> waiter = queue(own, "lock");
+      world.advance(Duration.ofSeconds(1));
 
-          holder.release();
+      holder.release();
 
-          world.await(world.await(waiter).release());
-          world.advance(Duration.ofMillis(300));
-          assertThat(watchers()).isZero();
-        });
+      world.await(world.await(waiter).release());
+      world.advance(Duration.ofMillis(300));
+      assertThat(watchers()).isZero();
+    });
   }
 
   @Test
   void aProcessThatHasLeftDoesNotFollowTheOthers() {
-    simulate(
-        () -> {
-          RareDelays.switchOff(world);
-          waitOnce();
-          long before = world.await(ownClient.diagnose()).watches().received();
+    simulate(() -> {
+      RareDelays.switchOff(world);
+      waitOnce();
+      long before = world.await(ownClient.diagnose()).watches().received();
 
-          for (int i = 0; i < 30; i++) {
-            world.await(heldByOther("lock").release());
-          }
+      for (int i = 0; i < 30; i++) {
+        world.await(heldByOther("lock").release());
+      }
 
-          assertThat(world.await(ownClient.diagnose()).watches().received() - before).isLessThan(8);
-        });
+      assertThat(world.await(ownClient.diagnose()).watches().received() - before).isLessThan(8);
+    });
   }
 
   @Test
   void manyNamesLeaveFewWatchers() {
-    simulate(
-        () -> {
-          RareDelays.switchOff(world);
-          List<String> names = IntStream.range(0, 100).mapToObj(i -> "lock" + i).toList();
-          names.forEach(this::heldByOther);
-          var waiters = names.stream().map(name -> new Mutex(own, name).acquire()).toList();
-          world.advance(Duration.ofSeconds(1));
-          assertThat(watchers()).isEqualTo(100);
+    simulate(() -> {
+      RareDelays.switchOff(world);
+      List<String> names = IntStream.range(0, 100).mapToObj(i -> "lock" + i).toList();
+      names.forEach(this::heldByOther);
+      var waiters = names.stream().map(name -> new Mutex(own, name).acquire()).toList();
+      world.advance(Duration.ofSeconds(1));
+      assertThat(watchers()).isEqualTo(100);
 
-          waiters.forEach(waiter -> waiter.cancel(true));
+      waiters.forEach(waiter -> waiter.cancel(true));
 
-          world.advance(MOMENT);
-          assertThat(watchers()).isEqualTo(64);
-        });
+      world.advance(MOMENT);
+      assertThat(watchers()).isEqualTo(64);
+    });
   }
 
   @Test
   void watchersInUseLeaveRoomForAnIdleOne() {
-    simulate(
-        () -> {
-          RareDelays.switchOff(world);
-          List<String> names = IntStream.range(0, 70).mapToObj(i -> "other" + i).toList();
-          names.forEach(this::heldByOther);
-          names.forEach(name -> new Mutex(own, name).acquire());
-          world.advance(Duration.ofSeconds(1));
+    simulate(() -> {
+      RareDelays.switchOff(world);
+      List<String> names = IntStream.range(0, 70).mapToObj(i -> "other" + i).toList();
+      names.forEach(this::heldByOther);
+      names.forEach(name -> new Mutex(own, name).acquire());
+      world.advance(Duration.ofSeconds(1));
 
-          waitOnce();
+      waitOnce();
 
-          assertThat(watchers()).isEqualTo(71);
-        });
+      assertThat(watchers()).isEqualTo(71);
+    });
   }
 
   /** As after {@code etcdctl put}: the key is no contender any more, and nothing deletes it. */
   @ParameterizedTest
   @CsvSource({"1, 0", "1, 60", "5, 0", "5, 60", "10, 0", "10, 60"})
   void aPredecessorThatLosesItsLeaseBlocksNobody(int predecessors, int afterSeconds) {
-    simulate(
-        () -> {
-          IntStream.range(0, predecessors).forEach(i -> queue(other, "lock"));
-          CompletableFuture<Hold> waiter = queue(own, "lock");
-          world.advance(Duration.ofSeconds(afterSeconds));
+    simulate(() -> {
+      IntStream.range(0, predecessors).forEach(i -> queue(other, "lock"));
+      CompletableFuture<Hold> waiter = queue(own, "lock");
+      world.advance(Duration.ofSeconds(afterSeconds));
 
-          detachKeysOf(other);
+      detachKeysOf(other);
 
-          world.await(waiter);
-        });
+      world.await(waiter);
+    });
   }
 
   @ParameterizedTest
   @CsvSource({"2, 0", "2, 60", "12, 0", "12, 60"})
   void aPermitThatLosesItsLeaseBlocksNobody(int permits, int afterSeconds) {
-    simulate(
-        () -> {
-          world.await(new Semaphore(other, "lock", permits).acquire(permits));
-          CompletableFuture<Hold> waiter = queue(new Semaphore(own, "lock", permits)::acquire);
-          world.advance(Duration.ofSeconds(afterSeconds));
+    simulate(() -> {
+      world.await(new Semaphore(other, "lock", permits).acquire(permits));
+      CompletableFuture<Hold> waiter = queue(new Semaphore(own, "lock", permits)::acquire);
+      world.advance(Duration.ofSeconds(afterSeconds));
 
-          detachKeysOf(other);
+      detachKeysOf(other);
 
-          world.await(waiter);
-        });
+      world.await(waiter);
+    });
   }
 
   @ParameterizedTest
   @CsvSource({"1, 0", "1, 10", "2, 0", "2, 10"})
   void aWaiterThatLosesItsLeaseDoesNotHoldBesideTheNext(int permits, int afterSeconds) {
-    simulate(
-        () -> {
-          Semaphore others = new Semaphore(other, "lock", permits);
-          var holds =
-              IntStream.range(0, permits).mapToObj(i -> world.await(others.acquire())).toList();
-          CompletableFuture<Hold> detached = queue(new Semaphore(own, "lock", permits)::acquire);
-          world.advance(Duration.ofMillis(500));
-          detachKeysOf(own);
-          CompletableFuture<Hold> next = queue(others::acquire);
-          world.advance(Duration.ofMillis(500).plusSeconds(afterSeconds));
+    simulate(() -> {
+      Semaphore others = new Semaphore(other, "lock", permits);
+      var holds = IntStream.range(0, permits).mapToObj(i -> world.await(others.acquire())).toList();
+      CompletableFuture<Hold> detached = queue(new Semaphore(own, "lock", permits)::acquire);
+      world.advance(Duration.ofMillis(500));
+      detachKeysOf(own);
+      CompletableFuture<Hold> next = queue(others::acquire);
+      world.advance(Duration.ofMillis(500).plusSeconds(afterSeconds));
 
-          holds.get(0).release();
+      holds.get(0).release();
 
-          world.await(next);
-          world.advance(Duration.ofSeconds(1));
-          if (afterSeconds > 0 || detached.isCompletedExceptionally()) {
-            assertThat(detached).isCompletedExceptionally();
-          } else {
-            assertThat(world.await(detached).isHeld()).isFalse();
-          }
-        });
+      world.await(next);
+      world.advance(Duration.ofSeconds(1));
+      if (afterSeconds > 0 || detached.isCompletedExceptionally()) {
+        assertThat(detached).isCompletedExceptionally();
+      } else {
+        assertThat(world.await(detached).isHeld()).isFalse();
+      }
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, MultiLock.NAMES_MAX})
   void aMultiLockWhoseFreeNameLosesItsLeaseDoesNotHoldBesideTheNext(int names) {
-    simulate(
-        () -> {
-          Hold obstacle = heldByOther("name-1");
-          CompletableFuture<Hold> detached = queue(multiLock(names)::acquire);
-          world.advance(Duration.ofMillis(500));
-          detachKeysOf(own);
-          Hold next = heldByOther("lock");
+    simulate(() -> {
+      Hold obstacle = heldByOther("name-1");
+      CompletableFuture<Hold> detached = queue(multiLock(names)::acquire);
+      world.advance(Duration.ofMillis(500));
+      detachKeysOf(own);
+      Hold next = heldByOther("lock");
 
-          obstacle.release();
+      obstacle.release();
 
-          world.advance(Duration.ofSeconds(1));
-          assertThat(detached).isNotDone();
-          next.release();
-          assertThat(world.await(detached).isHeld()).isTrue();
-        });
+      world.advance(Duration.ofSeconds(1));
+      assertThat(detached).isNotDone();
+      next.release();
+      assertThat(world.await(detached).isHeld()).isTrue();
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, MultiLock.NAMES_MAX})
   void aMultiLockWhoseKeyLosesItsLeaseGuardsNoWrite(int names) {
-    simulate(
-        () -> {
-          List<Compare> guard = world.await(multiLock(names).acquire()).compares();
-          assertThat(world.await(client.txn().when(guard).commit()).succeeded()).isTrue();
+    simulate(() -> {
+      List<Compare> guard = world.await(multiLock(names).acquire()).compares();
+      assertThat(world.await(client.txn().when(guard).commit()).succeeded()).isTrue();
 
-          detachKeysOf(own);
+      detachKeysOf(own);
 
-          assertThat(world.await(client.txn().when(guard).commit()).succeeded()).isFalse();
-        });
+      assertThat(world.await(client.txn().when(guard).commit()).succeeded()).isFalse();
+    });
   }
 
   private MultiLock multiLock(int names) {
@@ -309,19 +297,18 @@ class KeptWatchesTest {
 
   @Test
   void aLongWaiterReceivesNoDataFromBelowTheName() {
-    simulate(
-        () -> {
-          RareDelays.switchOff(world);
-          heldByOther("lock");
-          queue(own, "lock");
-          world.advance(Duration.ofSeconds(12)); // Between two requests for progress.
-          long before = world.await(ownClient.diagnose()).watches().received();
+    simulate(() -> {
+      RareDelays.switchOff(world);
+      heldByOther("lock");
+      queue(own, "lock");
+      world.advance(Duration.ofSeconds(12)); // Between two requests for progress.
+      long before = world.await(ownClient.diagnose()).watches().received();
 
-          world.await(client.txn().then(Op.put("lock/42", "data")).commit());
+      world.await(client.txn().then(Op.put("lock/42", "data")).commit());
 
-          world.advance(Duration.ofSeconds(1));
-          assertThat(world.await(ownClient.diagnose()).watches().received()).isEqualTo(before);
-        });
+      world.advance(Duration.ofSeconds(1));
+      assertThat(world.await(ownClient.diagnose()).watches().received()).isEqualTo(before);
+    });
   }
 
   private void detachKeysOf(Session session) {
@@ -332,16 +319,15 @@ class KeptWatchesTest {
 
   @Test
   void theEarlierDeletionOfTheSameKeyAdmitsNobody() {
-    simulate(
-        () -> {
-          waitOnce();
-          heldByOther("lock");
+    simulate(() -> {
+      waitOnce();
+      heldByOther("lock");
 
-          CompletableFuture<Hold> waiter = queue(own, "lock");
+      CompletableFuture<Hold> waiter = queue(own, "lock");
 
-          world.advance(Duration.ofSeconds(1));
-          assertThat(waiter).isNotDone();
-        });
+      world.advance(Duration.ofSeconds(1));
+      assertThat(waiter).isNotDone();
+    });
   }
 
   @Test
@@ -355,134 +341,127 @@ class KeptWatchesTest {
   }
 
   private void releaseBeforeTheAnswer(int laterDeletions, int requests) {
-    simulate(
-        () -> {
-          RareDelays.switchOff(world);
-          waitOnce();
-          var data = IntStream.range(0, laterDeletions).mapToObj(i -> Op.put("lock/f/" + i, ""));
-          Hold holder = heldByOther("lock");
-          tapped.calls.clear();
-          CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
-          CompletableFuture<Hold> waiter = queue(own, "lock");
-          world.await(holder.release());
-          world.await(client.txn().then(data.toList()).commit());
-          world.await(client.kv().delete(KeyRange.prefix("lock/f/")));
-          world.advance(MOMENT);
-          assertThat(watchers()).as("the watcher of the first wait").isOne();
+    simulate(() -> {
+      RareDelays.switchOff(world);
+      waitOnce();
+      var data = IntStream.range(0, laterDeletions).mapToObj(i -> Op.put("lock/f/" + i, ""));
+      Hold holder = heldByOther("lock");
+      tapped.calls.clear();
+      CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
+      CompletableFuture<Hold> waiter = queue(own, "lock");
+      world.await(holder.release());
+      world.await(client.txn().then(data.toList()).commit());
+      world.await(client.kv().delete(KeyRange.prefix("lock/f/")));
+      world.advance(MOMENT);
+      assertThat(watchers()).as("the watcher of the first wait").isOne();
 
-          answer.complete(null);
+      answer.complete(null);
 
-          world.advance(MOMENT); // A long wait would read again anyway.
-          assertThat(waiter).isCompleted();
-          assertThat(tapped.calls).hasSize(requests);
-        });
+      world.advance(MOMENT); // A long wait would read again anyway.
+      assertThat(waiter).isCompleted();
+      assertThat(tapped.calls).hasSize(requests);
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3, 5, 10})
   void aReleaseBeforeANewWatcherIsFoundByARead(int predecessors) {
-    simulate(
-        () -> {
-          RareDelays.switchOff(world);
-          var older = IntStream.range(0, predecessors).mapToObj(i -> queue(other, "lock")).toList();
-          CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
-          CompletableFuture<Hold> waiter = queue(own, "lock");
-          older.forEach(next -> world.await(world.await(next).release()));
+    simulate(() -> {
+      RareDelays.switchOff(world);
+      var older = IntStream.range(0, predecessors).mapToObj(i -> queue(other, "lock")).toList();
+      CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
+      CompletableFuture<Hold> waiter = queue(own, "lock");
+      older.forEach(next -> world.await(world.await(next).release()));
 
-          answer.complete(null);
+      answer.complete(null);
 
-          world.advance(Duration.ofMillis(190)); // A postponed read would take longer.
-          assertThat(waiter).isCompleted();
-        });
+      world.advance(Duration.ofMillis(190)); // A postponed read would take longer.
+      assertThat(waiter).isCompleted();
+    });
   }
 
   @Test
   void aPostponedReadFindsThatTheWatchedPredecessorHasGivenUp() {
-    simulate(
-        () -> {
-          RareDelays.switchOff(world);
-          var older = IntStream.range(0, 10).mapToObj(i -> queue(other, "lock")).toList();
-          CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
-          CompletableFuture<Hold> waiter = queue(own, "lock");
-          older.get(8).cancel(true);
-          world.advance(MOMENT);
-          tapped.calls.clear();
-          answer.complete(null);
-          world.advance(MOMENT);
-          assertThat(tapped.calls).isEmpty();
+    simulate(() -> {
+      RareDelays.switchOff(world);
+      var older = IntStream.range(0, 10).mapToObj(i -> queue(other, "lock")).toList();
+      CompletableFuture<Void> answer = tapped.holdNextAnswer("commit");
+      CompletableFuture<Hold> waiter = queue(own, "lock");
+      older.get(8).cancel(true);
+      world.advance(MOMENT);
+      tapped.calls.clear();
+      answer.complete(null);
+      world.advance(MOMENT);
+      assertThat(tapped.calls).isEmpty();
 
-          Stream.of(0, 1, 2, 3, 4, 5, 6, 7, 9)
-              .map(older::get)
-              .forEach(next -> world.await(world.await(next).release()));
+      Stream.of(0, 1, 2, 3, 4, 5, 6, 7, 9)
+          .map(older::get)
+          .forEach(next -> world.await(world.await(next).release()));
 
-          world.advance(Duration.ofSeconds(1)); // A long wait would read again anyway.
-          assertThat(waiter).isCompleted();
-        });
+      world.advance(Duration.ofSeconds(1)); // A long wait would read again anyway.
+      assertThat(waiter).isCompleted();
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4, 12})
   void aPredecessorThatGivesUpAdmitsNobody(int predecessors) {
-    simulate(
-        () -> {
-          var older = IntStream.range(0, predecessors).mapToObj(i -> queue(other, "lock")).toList();
-          CompletableFuture<Hold> waiter = queue(own, "lock");
+    simulate(() -> {
+      var older = IntStream.range(0, predecessors).mapToObj(i -> queue(other, "lock")).toList();
+      CompletableFuture<Hold> waiter = queue(own, "lock");
 
-          older.subList(1, predecessors).forEach(next -> next.cancel(true));
+      older.subList(1, predecessors).forEach(next -> next.cancel(true));
 
-          world.advance(Duration.ofSeconds(1));
-          assertThat(waiter).isNotDone();
-          world.await(older.get(0)).release();
-          world.await(waiter);
-        });
+      world.advance(Duration.ofSeconds(1));
+      assertThat(waiter).isNotDone();
+      world.await(older.get(0)).release();
+      world.await(waiter);
+    });
   }
 
   @Test
   void aWaiterWhoseKeyIsDeletedQueuesAgain() {
-    simulate(
-        () -> {
-          waitOnce();
-          Hold holder = heldByOther("lock");
-          CompletableFuture<Hold> waiter = queue(own, "lock");
-          long deletedAt =
-              world
-                  .await(client.kv().delete(KeyRange.prefix("lock/" + own.leaseId().hex())))
-                  .revision();
+    simulate(() -> {
+      waitOnce();
+      Hold holder = heldByOther("lock");
+      CompletableFuture<Hold> waiter = queue(own, "lock");
+      long deletedAt =
+          world
+              .await(client.kv().delete(KeyRange.prefix("lock/" + own.leaseId().hex())))
+              .revision();
 
-          holder.release();
+      holder.release();
 
-          assertThat(world.await(waiter).fencingToken()).isGreaterThan(deletedAt);
-        });
+      assertThat(world.await(waiter).fencingToken()).isGreaterThan(deletedAt);
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 8, 9})
   void aWaiterFromFarBackIsNotAdmittedWithADeletedKey(int turnsBefore) {
-    simulate(
-        () -> {
-          var older = IntStream.range(0, 10).mapToObj(i -> queue(other, "lock")).toList();
-          CompletableFuture<Hold> waiter = queue(own, "lock");
-          older.subList(0, turnsBefore).forEach(next -> world.await(world.await(next).release()));
-          world.advance(Duration.ofSeconds(1));
+    simulate(() -> {
+      var older = IntStream.range(0, 10).mapToObj(i -> queue(other, "lock")).toList();
+      CompletableFuture<Hold> waiter = queue(own, "lock");
+      older.subList(0, turnsBefore).forEach(next -> world.await(world.await(next).release()));
+      world.advance(Duration.ofSeconds(1));
 
-          KeyRange ownKeys = KeyRange.prefix("lock/" + own.leaseId().hex());
-          long deletedAt = world.await(client.kv().delete(ownKeys)).revision();
-          older.subList(turnsBefore, 10).forEach(next -> world.await(world.await(next).release()));
+      KeyRange ownKeys = KeyRange.prefix("lock/" + own.leaseId().hex());
+      long deletedAt = world.await(client.kv().delete(ownKeys)).revision();
+      older.subList(turnsBefore, 10).forEach(next -> world.await(world.await(next).release()));
 
-          assertThat(world.await(waiter).fencingToken()).isGreaterThan(deletedAt);
-        });
+      assertThat(world.await(waiter).fencingToken()).isGreaterThan(deletedAt);
+    });
   }
 
   @Test
   void aHoldLearnsOfADeletionBeforeItsWatcherHasStarted() {
-    simulate(
-        () -> {
-          Hold hold = world.await(new Mutex(own, "lock").acquire());
-          world.await(client.kv().delete(hold.key()));
+    simulate(() -> {
+      Hold hold = world.await(new Mutex(own, "lock").acquire());
+      world.await(client.kv().delete(hold.key()));
 
-          CompletableFuture<LossCause> lost = hold.lost();
+      CompletableFuture<LossCause> lost = hold.lost();
 
-          assertThat(world.await(lost)).isEqualTo(LossCause.KEY_DELETED);
-        });
+      assertThat(world.await(lost)).isEqualTo(LossCause.KEY_DELETED);
+    });
   }
 }

@@ -199,10 +199,9 @@ abstract class LockNamesContract {
                 assertThat(
                         coordinator
                             .lock("a!about")
-                            .runIfFree(
-                                other ->
-                                    assertThat(new Mutex(session, "a!about").tryAcquire().join())
-                                        .isEmpty()))
+                            .runIfFree(other ->
+                                assertThat(new Mutex(session, "a!about").tryAcquire().join())
+                                    .isEmpty()))
                     .isTrue();
                 assertThat(coordinator.leader("a!about")).isEmpty();
               });

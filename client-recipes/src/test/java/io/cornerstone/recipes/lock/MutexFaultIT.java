@@ -86,11 +86,10 @@ class MutexFaultIT {
     CompletableFuture<Void> told =
         mutex
             .acquire()
-            .thenAccept(
-                hold -> {
-                  client.kv().delete(hold.key()).join();
-                  hold.lost().orTimeout(10, SECONDS).join();
-                });
+            .thenAccept(hold -> {
+              client.kv().delete(hold.key()).join();
+              hold.lost().orTimeout(10, SECONDS).join();
+            });
     told.get(20, SECONDS);
   }
 
@@ -227,11 +226,10 @@ class MutexFaultIT {
    * Done once a callback of the request has seen this many keys of the lock; it blocks until then.
    */
   private CompletableFuture<Void> heardWithKeys(CompletableFuture<?> request, int keys) {
-    return request.handle(
-        (result, failure) -> {
-          Queues.await(client, "lock/", keys);
-          return null;
-        });
+    return request.handle((result, failure) -> {
+      Queues.await(client, "lock/", keys);
+      return null;
+    });
   }
 
   @Test
@@ -291,10 +289,9 @@ class MutexFaultIT {
     IllegalStateException failure = new IllegalStateException("work of the test that throws");
 
     CompletableFuture<Void> work =
-        hold.callAsync(
-            () -> {
-              throw failure;
-            });
+        hold.callAsync(() -> {
+          throw failure;
+        });
 
     assertThatThrownBy(() -> work.get(10, SECONDS)).hasCause(failure);
   }

@@ -151,11 +151,10 @@ class SharedLocksIT {
     Optional<Hold> found = get(mutex.resume());
 
     assertThat(found)
-        .hasValueSatisfying(
-            hold -> {
-              assertThat(hold.fencingToken()).isEqualTo(held.fencingToken());
-              assertThat(hold.isHeld()).isTrue();
-            });
+        .hasValueSatisfying(hold -> {
+          assertThat(hold.fencingToken()).isEqualTo(held.fencingToken());
+          assertThat(hold.isHeld()).isTrue();
+        });
     Queues.await(client, "kept/", 1);
     CompletableFuture<Hold> next = mutex.acquire();
     Queues.await(client, "kept/", 2);

@@ -101,13 +101,12 @@ class TracingIT {
       assertThat(put.getKind()).isEqualTo(SpanKind.PRODUCER);
       assertThat(put.getParentSpanId()).isEqualTo(request.getSpanContext().getSpanId());
       assertThat(tracing.await("process orders", 3))
-          .allSatisfy(
-              item -> {
-                assertThat(item.getKind()).isEqualTo(SpanKind.CONSUMER);
-                assertThat(item.getTraceId()).isEqualTo(request.getSpanContext().getTraceId());
-                assertThat(item.getParentSpanId()).isEqualTo(put.getSpanId());
-                assertThat(item.getLinks()).hasSize(adapter == Adapter.OPEN_TELEMETRY ? 1 : 0);
-              })
+          .allSatisfy(item -> {
+            assertThat(item.getKind()).isEqualTo(SpanKind.CONSUMER);
+            assertThat(item.getTraceId()).isEqualTo(request.getSpanContext().getTraceId());
+            assertThat(item.getParentSpanId()).isEqualTo(put.getSpanId());
+            assertThat(item.getLinks()).hasSize(adapter == Adapter.OPEN_TELEMETRY ? 1 : 0);
+          })
           .map(TracingIT::verdict)
           .containsExactly("failed error", "failed error", "ok");
     }

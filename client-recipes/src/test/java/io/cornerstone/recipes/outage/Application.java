@@ -79,14 +79,13 @@ final class Application {
   /** Makes a call in the last seconds of the outage, and again after it. The second must work. */
   void call(Step call) {
     inOutage.add(() -> onThread(client, call));
-    afterOutage.add(
-        peer ->
-            untilItReturns(
-                client,
-                () -> {
-                  call.run();
-                  worked();
-                }));
+    afterOutage.add(peer ->
+        untilItReturns(
+            client,
+            () -> {
+              call.run();
+              worked();
+            }));
   }
 
   /** Lets a new instance do something after the outage. */
@@ -96,13 +95,12 @@ final class Application {
 
   /** As {@link #byPeer}, and repeats that until the feature has worked. */
   void byPeerUntilItWorks(PeerStep step) {
-    byPeer(
-        peer -> {
-          while (!hasWorked()) {
-            step.run(peer);
-            pause(peer.client());
-          }
-        });
+    byPeer(peer -> {
+      while (!hasWorked()) {
+        step.run(peer);
+        pause(peer.client());
+      }
+    });
   }
 
   void outageEndsSoon() {

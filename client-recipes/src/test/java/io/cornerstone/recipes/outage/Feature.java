@@ -107,12 +107,11 @@ enum Feature {
   private static void cache(Application app) {
     Cache<String> cache = Cache.open(app.client, app.name + "/", UTF8);
     app.byPeer(peer -> put(peer.client(), app.name + "/a"));
-    app.byPeerUntilItWorks(
-        peer -> {
-          if (cache.ready().isDone() && cache.get(app.name + "/a").isPresent()) {
-            app.worked();
-          }
-        });
+    app.byPeerUntilItWorks(peer -> {
+      if (cache.ready().isDone() && cache.get(app.name + "/a").isPresent()) {
+        app.worked();
+      }
+    });
   }
 
   private static void acquire(
@@ -126,14 +125,13 @@ enum Feature {
     Coordinator waiter = app.coordinator();
     CompletableFuture<CoordinatedHold> held = new CompletableFuture<>();
     app.start(() -> held.complete(holder.lock(app.name).acquire(LONG)));
-    app.start(
-        () -> {
-          join(app.client, held);
-          waiter.lock(app.name).run(LONG, hold -> app.worked());
-          if (!app.hasWorked()) {
-            throw new IllegalStateException("the lock was free too early");
-          }
-        });
+    app.start(() -> {
+      join(app.client, held);
+      waiter.lock(app.name).run(LONG, hold -> app.worked());
+      if (!app.hasWorked()) {
+        throw new IllegalStateException("the lock was free too early");
+      }
+    });
     app.byPeer(peer -> join(peer.client(), held).release());
   }
 
@@ -174,15 +172,14 @@ enum Feature {
   private static void keepKey(Application app, Application.PeerStep create) {
     Coordinator own = app.coordinator();
     app.start(() -> create.run(own));
-    app.byPeerUntilItWorks(
-        peer -> {
-          List<KeyValue> keys =
-              join(peer.client(), peer.client().kv().get(KeyRange.prefix(app.name))).kvs();
-          own.sessions()
-              .current()
-              .filter(session -> keys.stream().anyMatch(kv -> kv.lease().equals(session.leaseId())))
-              .ifPresent(session -> app.worked());
-        });
+    app.byPeerUntilItWorks(peer -> {
+      List<KeyValue> keys =
+          join(peer.client(), peer.client().kv().get(KeyRange.prefix(app.name))).kvs();
+      own.sessions()
+          .current()
+          .filter(session -> keys.stream().anyMatch(kv -> kv.lease().equals(session.leaseId())))
+          .ifPresent(session -> app.worked());
+    });
   }
 
   private static void followService(Application app) {

@@ -60,11 +60,10 @@ public final class App {
   }
 
   public CompletableFuture<Boolean> run(Code code) {
-    return call(
-        () -> {
-          code.run();
-          return true;
-        });
+    return call(() -> {
+      code.run();
+      return true;
+    });
   }
 
   static Throwable failureOf(World world, CompletableFuture<?> call) {
@@ -73,11 +72,10 @@ public final class App {
 
   /** As on SIGTERM. */
   CompletableFuture<Boolean> terminate() {
-    return run(
-        () -> {
-          coordinator.close();
-          process.kill();
-        });
+    return run(() -> {
+      coordinator.close();
+      process.kill();
+    });
   }
 
   public void sleep(long millis) throws InterruptedException {

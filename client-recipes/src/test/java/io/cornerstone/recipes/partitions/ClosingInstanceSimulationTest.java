@@ -42,82 +42,77 @@ class ClosingInstanceSimulationTest {
 
   @Test
   void theAnnouncementMovesNothingAndTheCloseMovesOnlyItsOwnPartitions() {
-    run(
-        (fleet, a, b, c) -> {
-          Set<Integer> before = fleet.of(a).owned();
+    run((fleet, a, b, c) -> {
+      Set<Integer> before = fleet.of(a).owned();
 
-          a.coordinator.prepareToClose();
-          fleet.world.advance(LONG);
-          assertThat(fleet.of(a).owned()).isEqualTo(before);
-          assertThat(fleet.starts).isZero();
+      a.coordinator.prepareToClose();
+      fleet.world.advance(LONG);
+      assertThat(fleet.of(a).owned()).isEqualTo(before);
+      assertThat(fleet.starts).isZero();
 
-          fleet.terminate(a);
-          assertThat(fleet.awaitEven(COUNT)).isLessThan(SECOND);
-          assertThat(fleet.starts).isEqualTo(4);
-        });
+      fleet.terminate(a);
+      assertThat(fleet.awaitEven(COUNT)).isLessThan(SECOND);
+      assertThat(fleet.starts).isEqualTo(4);
+    });
   }
 
   @Test
   void theOthersTakeAllPartitionsOfAnInstanceThatLeavesMeanwhile() {
-    run(
-        (fleet, a, b, c) -> {
-          a.coordinator.prepareToClose();
+    run((fleet, a, b, c) -> {
+      a.coordinator.prepareToClose();
 
-          fleet.terminate(b);
-          fleet.world.advance(SECOND);
-          assertThat(List.of(fleet.workOf(a), fleet.workOf(c))).containsExactly(4, 8);
+      fleet.terminate(b);
+      fleet.world.advance(SECOND);
+      assertThat(List.of(fleet.workOf(a), fleet.workOf(c))).containsExactly(4, 8);
 
-          App d = fleet.startWithTask(COUNT);
-          fleet.world.advance(LONG);
-          assertThat(fleet.workOf(a)).isEqualTo(4);
-          assertThat(fleet.workOf(c) + fleet.workOf(d)).isEqualTo(8);
-        });
+      App d = fleet.startWithTask(COUNT);
+      fleet.world.advance(LONG);
+      assertThat(fleet.workOf(a)).isEqualTo(4);
+      assertThat(fleet.workOf(c) + fleet.workOf(d)).isEqualTo(8);
+    });
   }
 
   @Test
   void itDoesNotJoinAgainInANewSession() {
-    run(
-        (fleet, a, b, c) -> {
-          a.coordinator.prepareToClose();
+    run((fleet, a, b, c) -> {
+      a.coordinator.prepareToClose();
 
-          fleet.world.cut(a.process, fleet.cluster.members().get(0));
-          fleet.world.advance(App.TTL.multipliedBy(2));
-          fleet.world.heal();
-          fleet.world.advance(LONG);
+      fleet.world.cut(a.process, fleet.cluster.members().get(0));
+      fleet.world.advance(App.TTL.multipliedBy(2));
+      fleet.world.heal();
+      fleet.world.advance(LONG);
 
-          assertThat(a.coordinator.sessions().current()).isPresent();
-          assertThat(List.of(fleet.workOf(b), fleet.workOf(c))).containsExactly(6, 6);
-        });
+      assertThat(a.coordinator.sessions().current()).isPresent();
+      assertThat(List.of(fleet.workOf(b), fleet.workOf(c))).containsExactly(6, 6);
+    });
   }
 
   @Test
   void aNewInstanceTakesWhatIsFreeWhileAllOthersAreClosing() {
-    run(
-        (fleet, a, b, c) -> {
-          List.of(a, b, c).forEach(app -> app.coordinator.prepareToClose());
-          fleet.world.await(fleet.terminate(b));
+    run((fleet, a, b, c) -> {
+      List.of(a, b, c).forEach(app -> app.coordinator.prepareToClose());
+      fleet.world.await(fleet.terminate(b));
 
-          App d = fleet.startWithTask(COUNT);
-          fleet.world.advance(SECOND);
+      App d = fleet.startWithTask(COUNT);
+      fleet.world.advance(SECOND);
 
-          assertThat(List.of(a, c, d)).allMatch(app -> fleet.workOf(app) == 4);
-        });
+      assertThat(List.of(a, c, d)).allMatch(app -> fleet.workOf(app) == 4);
+    });
   }
 
   /** Its keys would keep the instances with the new count from claiming anything. */
   @Test
   void itGivesWayWhenItsLeavePutsAnotherCountInForce() {
-    run(
-        (fleet, a, b, c) -> {
-          List<App> next = List.of(fleet.startWithTask(15), fleet.startWithTask(15));
-          fleet.world.advance(SECOND);
+    run((fleet, a, b, c) -> {
+      List<App> next = List.of(fleet.startWithTask(15), fleet.startWithTask(15));
+      fleet.world.advance(SECOND);
 
-          a.coordinator.prepareToClose();
-          b.coordinator.prepareToClose();
-          fleet.world.advance(SECOND.multipliedBy(2));
+      a.coordinator.prepareToClose();
+      b.coordinator.prepareToClose();
+      fleet.world.advance(SECOND.multipliedBy(2));
 
-          assertThat(next.stream().mapToInt(fleet::workOf).sum()).isEqualTo(15);
-        });
+      assertThat(next.stream().mapToInt(fleet::workOf).sum()).isEqualTo(15);
+    });
   }
 
   @Test
@@ -172,70 +167,68 @@ class ClosingInstanceSimulationTest {
 
   @Test
   void itsListenersCountAsCutOff() {
-    run(
-        (fleet, a, b, c) -> {
-          List<String> ends = new ArrayList<>();
-          c.coordinator
-              .client()
-              .observe(
-                  new RecipeObserver() {
-                    @Override
-                    public void handlerEnded(String kind, String name, Duration took, boolean bad) {
-                      ends.add(kind + " ended");
-                    }
-
-                    @Override
-                    public void handlerCutOff(String kind, String name, Duration took) {
-                      ends.add(kind + " cut off");
-                    }
-                  });
-          c.coordinator.lead(
-              "reports",
-              new LeaderTask.Listener() {
+    run((fleet, a, b, c) -> {
+      List<String> ends = new ArrayList<>();
+      c.coordinator
+          .client()
+          .observe(
+              new RecipeObserver() {
                 @Override
-                public void onElected(CoordinatedHold hold) {}
+                public void handlerEnded(String kind, String name, Duration took, boolean bad) {
+                  ends.add(kind + " ended");
+                }
 
                 @Override
-                public void onRevoked(CoordinatedHold hold) {}
+                public void handlerCutOff(String kind, String name, Duration took) {
+                  ends.add(kind + " cut off");
+                }
               });
-          fleet.terminate(b); // The listener of c gets two partitions while it is observed.
-          fleet.awaitEven(COUNT);
-          fleet.world.advance(SECOND);
+      c.coordinator.lead(
+          "reports",
+          new LeaderTask.Listener() {
+            @Override
+            public void onElected(CoordinatedHold hold) {}
 
-          fleet.world.await(c.run(c.coordinator::close));
-          fleet.world.advance(SECOND);
+            @Override
+            public void onRevoked(CoordinatedHold hold) {}
+          });
+      fleet.terminate(b); // The listener of c gets two partitions while it is observed.
+      fleet.awaitEven(COUNT);
+      fleet.world.advance(SECOND);
 
-          assertThat(ends)
-              .containsExactlyInAnyOrder(
-                  "election cut off", "partitions cut off", "partitions cut off");
-        });
+      fleet.world.await(c.run(c.coordinator::close));
+      fleet.world.advance(SECOND);
+
+      assertThat(ends)
+          .containsExactlyInAnyOrder(
+              "election cut off", "partitions cut off", "partitions cut off");
+    });
   }
 
   @Test
   void itWinsNoElection() {
-    run(
-        (fleet, a, b, c) -> {
-          List<String> elected = new ArrayList<>();
-          for (App app : List.of(b, a, c)) {
-            app.coordinator
-                .client()
-                .observe(
-                    new RecipeObserver() {
-                      @Override
-                      public void leaderChanged(String election) {
-                        elected.add(app.name);
-                      }
-                    });
-            app.coordinator.lead("reports", hold -> app.sleepUntilInterrupted());
-            fleet.world.advance(SECOND);
-          }
+    run((fleet, a, b, c) -> {
+      List<String> elected = new ArrayList<>();
+      for (App app : List.of(b, a, c)) {
+        app.coordinator
+            .client()
+            .observe(
+                new RecipeObserver() {
+                  @Override
+                  public void leaderChanged(String election) {
+                    elected.add(app.name);
+                  }
+                });
+        app.coordinator.lead("reports", hold -> app.sleepUntilInterrupted());
+        fleet.world.advance(SECOND);
+      }
 
-          a.coordinator.prepareToClose();
-          fleet.world.advance(SECOND);
-          fleet.terminate(b);
-          fleet.world.advance(LONG);
+      a.coordinator.prepareToClose();
+      fleet.world.advance(SECOND);
+      fleet.terminate(b);
+      fleet.world.advance(LONG);
 
-          assertThat(elected).containsExactly(b.name, c.name);
-        });
+      assertThat(elected).containsExactly(b.name, c.name);
+    });
   }
 }

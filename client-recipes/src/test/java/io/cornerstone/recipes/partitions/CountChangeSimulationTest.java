@@ -91,88 +91,84 @@ class CountChangeSimulationTest {
 
   @Test
   void aRollbackTakesNoOutdatedCheckpoint() {
-    run(
-        shop -> {
-          shop.save(2, "55");
-          shop.save(3, "1000000");
-          assertThat(shop.read(3, PartitionHold::checkpoint)).containsOnly("1000000");
+    run(shop -> {
+      shop.save(2, "55");
+      shop.save(3, "1000000");
+      assertThat(shop.read(3, PartitionHold::checkpoint)).containsOnly("1000000");
 
-          assertThat(shop.read(2, PartitionHold::checkpoint)).containsOnly(REFUSED);
-          assertThat(shop.read(2, hold -> hold.checkpointOrConvert(INHERIT)))
-              .containsOnly("from 1000000");
-          assertThat(shop.read(2, PartitionHold::checkpoint)).containsOnly("from 1000000");
-          assertThat(shop.stored()).hasSize(2);
-        });
+      assertThat(shop.read(2, PartitionHold::checkpoint)).containsOnly(REFUSED);
+      assertThat(shop.read(2, hold -> hold.checkpointOrConvert(INHERIT)))
+          .containsOnly("from 1000000");
+      assertThat(shop.read(2, PartitionHold::checkpoint)).containsOnly("from 1000000");
+      assertThat(shop.stored()).hasSize(2);
+    });
   }
 
   @Test
   void aPartitionThatHasNotSavedSinceTheChangeIsOutdatedToo() {
-    run(
-        shop -> {
-          shop.save(2, "oldest");
-          shop.save(3, "middle");
-          shop.put(2, 0, "newest");
+    run(shop -> {
+      shop.save(2, "oldest");
+      shop.save(3, "middle");
+      shop.put(2, 0, "newest");
 
-          assertThat(shop.read(2, PartitionHold::checkpoint)).containsExactly("newest", REFUSED);
-          assertThat(shop.read(2, hold -> hold.checkpointOrConvert(INHERIT)))
-              .containsExactly("newest", "from middle");
-          assertThat(shop.read(4, hold -> hold.checkpointOrConvert(INHERIT)))
-              .containsExactly("from newest", "none", "from newest", "none");
-        });
+      assertThat(shop.read(2, PartitionHold::checkpoint)).containsExactly("newest", REFUSED);
+      assertThat(shop.read(2, hold -> hold.checkpointOrConvert(INHERIT)))
+          .containsExactly("newest", "from middle");
+      assertThat(shop.read(4, hold -> hold.checkpointOrConvert(INHERIT)))
+          .containsExactly("from newest", "none", "from newest", "none");
+    });
   }
 
   @Test
   void anEmptyStartLeavesNothingToGoBackTo() {
-    run(
-        shop -> {
-          shop.save(3, "oldest");
-          shop.save(2, "old");
+    run(shop -> {
+      shop.save(3, "oldest");
+      shop.save(2, "old");
 
-          assertThat(shop.read(3, hold -> hold.checkpointOrConvert(Conversion.START_EMPTY)))
-              .containsOnly("none");
-          assertThat(shop.stored()).isEmpty();
-        });
+      assertThat(shop.read(3, hold -> hold.checkpointOrConvert(Conversion.START_EMPTY)))
+          .containsOnly("none");
+      assertThat(shop.stored()).isEmpty();
+    });
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"continued", "rolled back", "outrun", "another count"})
   void aConversionThatBreaksOffLosesNothing(String sequel) {
-    run(
-        shop -> {
-          shop.save(2, "a");
-          Conversion broken =
-              (partition, earlierCount, earlier) -> {
-                if (partition == 55) {
-                  throw new IllegalStateException("no Conversion.START_EMPTY");
-                }
-                return INHERIT.convert(partition, earlierCount, earlier);
-              };
-          assertThat(shop.read(60, hold -> hold.checkpointOrConvert(broken))).containsOnly(REFUSED);
-          assertThat(shop.stored()).hasSize(2 + 50 + 1);
+    run(shop -> {
+      shop.save(2, "a");
+      Conversion broken =
+          (partition, earlierCount, earlier) -> {
+            if (partition == 55) {
+              throw new IllegalStateException("no Conversion.START_EMPTY");
+            }
+            return INHERIT.convert(partition, earlierCount, earlier);
+          };
+      assertThat(shop.read(60, hold -> hold.checkpointOrConvert(broken))).containsOnly(REFUSED);
+      assertThat(shop.stored()).hasSize(2 + 50 + 1);
 
-          switch (sequel) {
-            case "continued" -> {
-              assertThat(shop.read(60, PartitionHold::checkpoint)).containsOnly(REFUSED);
-              assertThat(shop.read(60, hold -> hold.checkpointOrConvert(INHERIT)))
-                  .containsOnly("from a");
-              assertThat(shop.stored()).hasSize(60);
-            }
-            case "rolled back" -> {
-              assertThat(shop.read(2, PartitionHold::checkpoint)).containsOnly("a");
-              shop.put(2, 1, "b");
-              assertThat(shop.read(60, hold -> hold.checkpointOrConvert(INHERIT)))
-                  .startsWith("from a", "from b")
-                  .endsWith("from a", "from b");
-            }
-            case "outrun" -> {
-              shop.put(60, 0, "b");
-              assertThat(shop.read(2, PartitionHold::checkpoint)).containsOnly(REFUSED);
-            }
-            default ->
-                assertThat(shop.read(3, hold -> hold.checkpointOrConvert(INHERIT)))
-                    .containsOnly("from a");
-          }
-        });
+      switch (sequel) {
+        case "continued" -> {
+          assertThat(shop.read(60, PartitionHold::checkpoint)).containsOnly(REFUSED);
+          assertThat(shop.read(60, hold -> hold.checkpointOrConvert(INHERIT)))
+              .containsOnly("from a");
+          assertThat(shop.stored()).hasSize(60);
+        }
+        case "rolled back" -> {
+          assertThat(shop.read(2, PartitionHold::checkpoint)).containsOnly("a");
+          shop.put(2, 1, "b");
+          assertThat(shop.read(60, hold -> hold.checkpointOrConvert(INHERIT)))
+              .startsWith("from a", "from b")
+              .endsWith("from a", "from b");
+        }
+        case "outrun" -> {
+          shop.put(60, 0, "b");
+          assertThat(shop.read(2, PartitionHold::checkpoint)).containsOnly(REFUSED);
+        }
+        default ->
+            assertThat(shop.read(3, hold -> hold.checkpointOrConvert(INHERIT)))
+                .containsOnly("from a");
+      }
+    });
   }
 
   /** Each partition counts up. It may repeat a step after a kill, but never go back further. */
@@ -210,43 +206,42 @@ class CountChangeSimulationTest {
 
   @Test
   void aSlowConversionDoesNotOverwriteWhatWasSavedAfterAFasterOne() {
-    run(
-        shop -> {
-          shop.save(1, "a");
-          App slow = shop.fleet.newApp();
-          List<String> seen = new ArrayList<>();
-          Conversion overtaken =
-              (partition, earlierCount, earlier) -> {
-                if (partition == 0) {
-                  slow.sleepUninterruptibly(2_000);
-                }
-                return INHERIT.convert(partition, earlierCount, earlier);
-              };
-          slow.coordinator.partitions(
+    run(shop -> {
+      shop.save(1, "a");
+      App slow = shop.fleet.newApp();
+      List<String> seen = new ArrayList<>();
+      Conversion overtaken =
+          (partition, earlierCount, earlier) -> {
+            if (partition == 0) {
+              slow.sleepUninterruptibly(2_000);
+            }
+            return INHERIT.convert(partition, earlierCount, earlier);
+          };
+      slow.coordinator.partitions(
+          "p",
+          2,
+          (partition, hold) -> {
+            if (partition == 0) {
+              seen.add(hold.checkpointOrConvert(overtaken).orElseThrow().utf8());
+            }
+          });
+      shop.world.advance(Duration.ofMillis(500));
+      shop.fleet
+          .newApp()
+          .coordinator
+          .partitions(
               "p",
               2,
               (partition, hold) -> {
-                if (partition == 0) {
-                  seen.add(hold.checkpointOrConvert(overtaken).orElseThrow().utf8());
+                if (hold.checkpointOrConvert(INHERIT).equals(Optional.of(Bytes.of("from a")))
+                    && seen.isEmpty()) {
+                  hold.saveCheckpoint(Bytes.of("b"));
                 }
               });
-          shop.world.advance(Duration.ofMillis(500));
-          shop.fleet
-              .newApp()
-              .coordinator
-              .partitions(
-                  "p",
-                  2,
-                  (partition, hold) -> {
-                    if (hold.checkpointOrConvert(INHERIT).equals(Optional.of(Bytes.of("from a")))
-                        && seen.isEmpty()) {
-                      hold.saveCheckpoint(Bytes.of("b"));
-                    }
-                  });
-          shop.world.await("the slow one", () -> !seen.isEmpty());
+      shop.world.await("the slow one", () -> !seen.isEmpty());
 
-          assertThat(shop.stored()).map(kv -> kv.value().utf8()).containsExactly("from a", "b");
-        });
+      assertThat(shop.stored()).map(kv -> kv.value().utf8()).containsExactly("from a", "b");
+    });
   }
 
   /** Work whose conversion continues all partitions at the least earlier position. */

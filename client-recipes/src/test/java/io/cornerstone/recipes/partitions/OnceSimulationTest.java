@@ -37,119 +37,108 @@ class OnceSimulationTest {
   }
 
   private CompletableFuture<Boolean> migrate(App app, int millis) {
-    return app.call(
-        () -> {
-          boolean hasRun =
-              app.coordinator.once(
-                  "migrations/7",
-                  hold -> {
-                    events.add(app + " begins");
-                    try {
-                      app.sleep(millis);
-                      events.add(app + " completes");
-                    } catch (InterruptedException swallowed) {
-                      events.add(app + " stops");
-                    }
-                  });
-          events.add("returned");
-          return hasRun;
-        });
+    return app.call(() -> {
+      boolean hasRun =
+          app.coordinator.once(
+              "migrations/7",
+              hold -> {
+                events.add(app + " begins");
+                try {
+                  app.sleep(millis);
+                  events.add(app + " completes");
+                } catch (InterruptedException swallowed) {
+                  events.add(app + " stops");
+                }
+              });
+      events.add("returned");
+      return hasRun;
+    });
   }
 
   @Test
   void oneCallerRunsTheWorkAndAllWaitForIt() {
-    run(
-        (world, anna, bert) -> {
-          List<CompletableFuture<Boolean>> calls =
-              Stream.of(anna, anna, bert, bert).map(app -> migrate(app, 30_000)).toList();
-          assertThat(calls.stream().map(world::await)).containsOnlyOnce(true);
-          assertThat(events).hasSize(6).element(1).asString().endsWith("completes");
+    run((world, anna, bert) -> {
+      List<CompletableFuture<Boolean>> calls =
+          Stream.of(anna, anna, bert, bert).map(app -> migrate(app, 30_000)).toList();
+      assertThat(calls.stream().map(world::await)).containsOnlyOnce(true);
+      assertThat(events).hasSize(6).element(1).asString().endsWith("completes");
 
-          bert.tap.calls.clear();
-          assertThat(world.await(migrate(bert, 1))).isFalse();
-          assertThat(bert.tap.calls).containsExactly("get");
-          assertThat(world.await(bert.coordinator.client().kv().get(KeyRange.all())).kvs())
-              .hasSize(1);
-        });
+      bert.tap.calls.clear();
+      assertThat(world.await(migrate(bert, 1))).isFalse();
+      assertThat(bert.tap.calls).containsExactly("get");
+      assertThat(world.await(bert.coordinator.client().kv().get(KeyRange.all())).kvs()).hasSize(1);
+    });
   }
 
   @Test
   void aCrashLeavesNoLock() {
-    run(
-        (world, anna, bert) -> {
-          var unused = migrate(anna, 60_000);
-          world.advance(SECOND);
-          anna.process.kill();
-          assertThat(world.await(migrate(bert, 1))).isTrue();
-          assertThat(world.elapsed()).isLessThan(App.TTL.multipliedBy(2));
-        });
+    run((world, anna, bert) -> {
+      var unused = migrate(anna, 60_000);
+      world.advance(SECOND);
+      anna.process.kill();
+      assertThat(world.await(migrate(bert, 1))).isTrue();
+      assertThat(world.elapsed()).isLessThan(App.TTL.multipliedBy(2));
+    });
   }
 
   @Test
   void workCannotWaitForItself() {
-    run(
-        (world, anna, bert) ->
-            assertThatThrownBy(
-                    () ->
-                        anna.coordinator.once("x", hold -> anna.coordinator.once("x", inner -> {})))
-                .hasMessageContaining("waits for itself"));
+    run((world, anna, bert) ->
+        assertThatThrownBy(
+                () -> anna.coordinator.once("x", hold -> anna.coordinator.once("x", inner -> {})))
+            .hasMessageContaining("waits for itself"));
   }
 
   @Test
   void workThatThrowsRunsAgain() {
-    run(
-        (world, anna, bert) -> {
-          TimeoutException failure = new TimeoutException("of the work");
-          assertThatThrownBy(
-                  () ->
-                      anna.coordinator.once(
-                          "migrations/7",
-                          hold -> {
-                            throw failure;
-                          }))
-              .isSameAs(failure);
-          assertThat(world.await(migrate(bert, 1))).isTrue();
-        });
+    run((world, anna, bert) -> {
+      TimeoutException failure = new TimeoutException("of the work");
+      assertThatThrownBy(() ->
+              anna.coordinator.once(
+                  "migrations/7",
+                  hold -> {
+                    throw failure;
+                  }))
+          .isSameAs(failure);
+      assertThat(world.await(migrate(bert, 1))).isTrue();
+    });
   }
 
   @Test
   void workThatAClosingInterruptsDoesNotCountEvenIfItReturns() {
-    run(
-        (world, anna, bert) -> {
-          CompletableFuture<Boolean> first = migrate(anna, 60_000);
-          world.advance(SECOND);
-          world.await(anna.run(anna.coordinator::close));
-          assertThat(world.await(migrate(bert, 1))).isTrue();
-          assertThat(first).isCompletedExceptionally();
-        });
+    run((world, anna, bert) -> {
+      CompletableFuture<Boolean> first = migrate(anna, 60_000);
+      world.advance(SECOND);
+      world.await(anna.run(anna.coordinator::close));
+      assertThat(world.await(migrate(bert, 1))).isTrue();
+      assertThat(first).isCompletedExceptionally();
+    });
   }
 
   @Test
   void workThatIsCutOffStopsBeforeItRunsElsewhere() {
-    run(
-        (world, anna, bert) -> {
-          CompletableFuture<Boolean> first = migrate(anna, 60_000);
-          world.advance(SECOND);
-          world.isolate(anna.process);
-          assertThat(world.await(migrate(bert, 1))).isTrue();
-          assertThat(events).startsWith("anna begins", "anna stops", "bert begins");
-          assertThat(App.failureOf(world, first)).isInstanceOf(HoldLostException.class);
-        });
+    run((world, anna, bert) -> {
+      CompletableFuture<Boolean> first = migrate(anna, 60_000);
+      world.advance(SECOND);
+      world.isolate(anna.process);
+      assertThat(world.await(migrate(bert, 1))).isTrue();
+      assertThat(events).startsWith("anna begins", "anna stops", "bert begins");
+      assertThat(App.failureOf(world, first)).isInstanceOf(HoldLostException.class);
+    });
   }
 
   @Test
   void aCallerWaitsThroughAnOutageAndALostResponse() {
-    run(
-        (world, anna, bert) -> {
-          world.isolate(anna.process);
-          CompletableFuture<Boolean> call = migrate(anna, 1_000);
-          world.advance(Duration.ofSeconds(30));
-          world.heal();
-          world.await("the work", () -> !events.isEmpty());
-          anna.tap.loseNextAnswer("commit", RebalancingSimulationTest.UNKNOWN);
-          assertThat(world.await(call)).isTrue();
-          assertThat(world.await(migrate(bert, 1))).isFalse();
-        });
+    run((world, anna, bert) -> {
+      world.isolate(anna.process);
+      CompletableFuture<Boolean> call = migrate(anna, 1_000);
+      world.advance(Duration.ofSeconds(30));
+      world.heal();
+      world.await("the work", () -> !events.isEmpty());
+      anna.tap.loseNextAnswer("commit", RebalancingSimulationTest.UNKNOWN);
+      assertThat(world.await(call)).isTrue();
+      assertThat(world.await(migrate(bert, 1))).isFalse();
+    });
   }
 
   private void requireTimeout(World world, App app, Duration timeout, String obstacle) {
@@ -166,32 +155,29 @@ class OnceSimulationTest {
 
   @Test
   void aTimeoutEndsTheWaitForAnotherCallerAndForTheCluster() {
-    run(
-        (world, anna, bert) -> {
-          CompletableFuture<Boolean> first = migrate(anna, 60_000);
-          world.advance(SECOND);
-          requireTimeout(world, bert, Duration.ofMillis(1), "anna");
-          requireTimeout(world, bert, Duration.ofSeconds(12), "anna");
-          world.isolate(bert.process);
-          requireTimeout(world, bert, Duration.ofSeconds(12), "the cluster does not answer");
-          world.heal();
+    run((world, anna, bert) -> {
+      CompletableFuture<Boolean> first = migrate(anna, 60_000);
+      world.advance(SECOND);
+      requireTimeout(world, bert, Duration.ofMillis(1), "anna");
+      requireTimeout(world, bert, Duration.ofSeconds(12), "anna");
+      world.isolate(bert.process);
+      requireTimeout(world, bert, Duration.ofSeconds(12), "the cluster does not answer");
+      world.heal();
 
-          assertThat(bert.coordinator.once("migrations/7", Duration.ofHours(1), hold -> {}))
-              .isFalse();
-          assertThat(world.await(first)).isTrue();
-        });
+      assertThat(bert.coordinator.once("migrations/7", Duration.ofHours(1), hold -> {})).isFalse();
+      assertThat(world.await(first)).isTrue();
+    });
   }
 
   @Test
   void aTimeoutDoesNotLimitTheWork() {
-    run(
-        (world, anna, bert) -> {
-          world.advance(SECOND);
-          Duration tiny = Duration.ofNanos(1);
-          assertThat(anna.coordinator.once("x", tiny, hold -> anna.sleep(30_000))).isTrue();
-          assertThat(bert.coordinator.once("x", tiny, hold -> {})).isFalse();
-          assertThatThrownBy(() -> bert.coordinator.once("x", tiny.negated(), hold -> {}))
-              .isInstanceOf(IllegalArgumentException.class);
-        });
+    run((world, anna, bert) -> {
+      world.advance(SECOND);
+      Duration tiny = Duration.ofNanos(1);
+      assertThat(anna.coordinator.once("x", tiny, hold -> anna.sleep(30_000))).isTrue();
+      assertThat(bert.coordinator.once("x", tiny, hold -> {})).isFalse();
+      assertThatThrownBy(() -> bert.coordinator.once("x", tiny.negated(), hold -> {}))
+          .isInstanceOf(IllegalArgumentException.class);
+    });
   }
 }

@@ -201,11 +201,10 @@ class OrderedQueuesSimulationTest {
               app.coordinator.queue(
                   "q", Codec.DECIMAL, OPTIONS.withVisibilityTimeout(Duration.ofSeconds(30)));
           var consumer =
-              app.run(
-                  () ->
-                      app.coordinator
-                          .lock("only")
-                          .run(App.TTL, hold -> queue.handleInOrder(item -> {})));
+              app.run(() ->
+                  app.coordinator
+                      .lock("only")
+                      .run(App.TTL, hold -> queue.handleInOrder(item -> {})));
           world.advance(Duration.ofSeconds(5));
           assertThat(consumer).isCompletedExceptionally();
           assertThat(App.failureOf(world, consumer)).hasMessageContaining("withVisibilityTimeout");

@@ -169,13 +169,12 @@ class RateSimulationTest {
       apps.add(app);
       for (int i = 0; i < threads; i++) {
         var unused =
-            app.run(
-                () -> {
-                  while (true) {
-                    app.coordinator.rateLimiter("api", rate, SECOND, burst).acquire();
-                    grants.add(new Grant(app, world.elapsed().toNanos() / 1e9));
-                  }
-                });
+            app.run(() -> {
+              while (true) {
+                app.coordinator.rateLimiter("api", rate, SECOND, burst).acquire();
+                grants.add(new Grant(app, world.elapsed().toNanos() / 1e9));
+              }
+            });
       }
     }
 

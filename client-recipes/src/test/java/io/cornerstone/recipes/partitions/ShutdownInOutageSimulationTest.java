@@ -106,12 +106,11 @@ class ShutdownInOutageSimulationTest {
           app.coordinator.prepareToClose();
 
           requireFailed(world, patient);
-          patient.forEach(
-              (name, call) ->
-                  assertThat(App.failureOf(world, call))
-                      .as(name)
-                      .isInstanceOf(IllegalStateException.class)
-                      .hasMessageContaining("shutting down, and the cluster has not answered"));
+          patient.forEach((name, call) ->
+              assertThat(App.failureOf(world, call))
+                  .as(name)
+                  .isInstanceOf(IllegalStateException.class)
+                  .hasMessageContaining("shutting down, and the cluster has not answered"));
           requireFailed(world, start(app, allCalls(app.coordinator, itemId)));
           assertThat(main).isNotDone();
         });

@@ -83,11 +83,10 @@ final class Backlog {
       world.await(
           CompletableFuture.allOf(
               IntStream.range(added, Math.min(end, added + 100))
-                  .mapToObj(
-                      i ->
-                          kind == Kind.QUEUE
-                              ? queue.put("" + i)
-                              : store.set("" + i, longAgo(i), Bytes.EMPTY))
+                  .mapToObj(i ->
+                      kind == Kind.QUEUE
+                          ? queue.put("" + i)
+                          : store.set("" + i, longAgo(i), Bytes.EMPTY))
                   .toArray(CompletableFuture<?>[]::new)));
     }
     world.await(queue.closeAsync());

@@ -19,11 +19,10 @@ final class ClaimSizes {
             .range(queue.allTaken())
             .from(1)
             .withoutDeletes()
-            .listen(
-                put -> {
-                  byRevision.merge(put.modRevision(), 1, Integer::sum);
-                  items.release();
-                });
+            .listen(put -> {
+              byRevision.merge(put.modRevision(), 1, Integer::sum);
+              items.release();
+            });
   }
 
   /** Blocks a real thread until the watcher has seen so many items. */

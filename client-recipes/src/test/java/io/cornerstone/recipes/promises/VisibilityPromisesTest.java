@@ -61,102 +61,96 @@ class VisibilityPromisesTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 4, 30})
   void aHandlerThatExtendsByASecondFiveTimesASecondCompletes(int timeoutSeconds) {
-    Scene.run(
-        scene -> {
-          var interrupted = start(scene, timeoutSeconds, item -> extendOften(scene, item, 20));
-          assertThat(errors(scene)).isEmpty();
-          assertThat(interrupted).isNotDone();
-          assertThat(scene.events).containsExactly("returned");
-        });
+    Scene.run(scene -> {
+      var interrupted = start(scene, timeoutSeconds, item -> extendOften(scene, item, 20));
+      assertThat(errors(scene)).isEmpty();
+      assertThat(interrupted).isNotDone();
+      assertThat(scene.events).containsExactly("returned");
+    });
   }
 
   @Test
   void aHandlerThatNoLongerExtendsIsStoppedAQuarterBeforeItsLimit() {
-    Scene.run(
-        scene -> {
-          var interrupted =
-              start(
-                  scene,
-                  4,
-                  item -> {
-                    extendOften(scene, item, 5);
-                    scene.anna.sleepUntilInterrupted();
-                  });
-          assertThat(scene.await(interrupted)).isBetween(ofMillis(240), ofMillis(250));
-          assertThat(errors(scene))
-              .containsExactly(
-                  "the visibility timeout has passed or is near: a handler is interrupted up to a"
-                      + " second before it");
-        });
+    Scene.run(scene -> {
+      var interrupted =
+          start(
+              scene,
+              4,
+              item -> {
+                extendOften(scene, item, 5);
+                scene.anna.sleepUntilInterrupted();
+              });
+      assertThat(scene.await(interrupted)).isBetween(ofMillis(240), ofMillis(250));
+      assertThat(errors(scene))
+          .containsExactly(
+              "the visibility timeout has passed or is near: a handler is interrupted up to a"
+                  + " second before it");
+    });
   }
 
   @Test
   void aLongExtensionDoesNotRaiseTheMargin() {
-    Scene.run(
-        scene -> {
-          var interrupted =
-              start(
-                  scene,
-                  1,
-                  item -> {
-                    item.extend(ofSeconds(8));
-                    scene.anna.sleepUntilInterrupted();
-                  });
-          assertThat(scene.await(interrupted)).isBetween(ofMillis(240), ofMillis(250));
-        });
+    Scene.run(scene -> {
+      var interrupted =
+          start(
+              scene,
+              1,
+              item -> {
+                item.extend(ofSeconds(8));
+                scene.anna.sleepUntilInterrupted();
+              });
+      assertThat(scene.await(interrupted)).isBetween(ofMillis(240), ofMillis(250));
+    });
   }
 
   @Test
   void aShortExtensionDoesNotBringTheNextCheckForward() {
-    Scene.run(
-        scene -> {
-          var interrupted =
-              start(
-                  scene,
-                  30,
-                  item -> {
-                    item.extend(ofSeconds(1));
-                    scene.anna.sleep(900);
-                  });
-          assertThat(errors(scene)).isEmpty();
-          assertThat(interrupted).isNotDone();
-        });
+    Scene.run(scene -> {
+      var interrupted =
+          start(
+              scene,
+              30,
+              item -> {
+                item.extend(ofSeconds(1));
+                scene.anna.sleep(900);
+              });
+      assertThat(errors(scene)).isEmpty();
+      assertThat(interrupted).isNotDone();
+    });
   }
 
   @Test
   void extensionsKeepTheMarginOfTheSession() {
-    Scene.run(
-        scene -> {
-          var interrupted = start(scene, 30, item -> extendOften(scene, item, 60));
-          scene.pass(15);
-          assertThat(interrupted).isNotDone();
-          var session = scene.anna.coordinator.sessions().current().orElseThrow();
-          var left = interrupted.thenApply(ofItem -> session.remaining());
-          scene.world.isolate(scene.anna.process);
-          assertThat(scene.await(left)).isBetween(ofMillis(990), ofSeconds(1));
-        });
+    Scene.run(scene -> {
+      var interrupted = start(scene, 30, item -> extendOften(scene, item, 60));
+      scene.pass(15);
+      assertThat(interrupted).isNotDone();
+      var session = scene.anna.coordinator.sessions().current().orElseThrow();
+      var left = interrupted.thenApply(ofItem -> session.remaining());
+      scene.world.isolate(scene.anna.process);
+      assertThat(scene.await(left)).isBetween(ofMillis(990), ofSeconds(1));
+    });
   }
 
   @Test
   void theFailureNamesTheVisibilityTimeoutOnlyIfThatHasStoppedTheWork() {
-    Scene.run(
-        scene -> {
-          var queue = scene.anna.coordinator.queue("q", Codec.UTF8);
-          queue.put("slow");
-          queue.put("cut off");
-          Delivery<String> slow = scene.await(queue.async().take());
-          slow.extend(ofSeconds(2));
-          assertThat(scene.failureOf(slow.callAsync(CompletableFuture::new)))
-              .hasMessageEndingWith("up to a second before the visibility timeout");
+    Scene.run(scene -> {
+      var queue = scene.anna.coordinator.queue("q", Codec.UTF8);
+      queue.put("slow");
+      queue.put("cut off");
+      Delivery<String> slow = scene.await(queue.async().take());
+      slow.extend(ofSeconds(2));
+      assertThat(scene.failureOf(slow.callAsync(CompletableFuture::new)))
+          .hasMessageEndingWith("up to a second before the visibility timeout");
 
-          Delivery<String> cutOff = scene.await(queue.async().take());
-          var work = cutOff.callAsync(CompletableFuture::new);
-          scene.world.isolate(scene.anna.process);
-          for (int i = 0; i < 100 && !work.isDone(); i++) {
-            cutOff.extend(ofMillis(700));
-            scene.world.advance(ofMillis(200));
-          }
-          assertThat(scene.failureOf(work)).hasMessageNotContaining("visibility");
-        });
+      Delivery<String> cutOff = scene.await(queue.async().take());
+      var work = cutOff.callAsync(CompletableFuture::new);
+      scene.world.isolate(scene.anna.process);
+      for (int i = 0; i < 100 && !work.isDone(); i++) {
+        cutOff.extend(ofMillis(700));
+        scene.world.advance(ofMillis(200));
+      }
+      assertThat(scene.failureOf(work)).hasMessageNotContaining("visibility");
+    });
   }
 }

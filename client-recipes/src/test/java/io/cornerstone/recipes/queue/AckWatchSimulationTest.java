@@ -54,20 +54,19 @@ class AckWatchSimulationTest {
 
   @Test
   void anAcknowledgementReportsALossOnItsWay() {
-    QueueRig.run(
-        rig -> {
-          rig.await(rig.queue.put("job"));
-          Delivery<String> item = rig.await(rig.queue.take());
-          CompletableFuture<Void> sent = rig.tapped.holdNext("commit");
-          CompletableFuture<Void> acknowledged = item.ack();
+    QueueRig.run(rig -> {
+      rig.await(rig.queue.put("job"));
+      Delivery<String> item = rig.await(rig.queue.take());
+      CompletableFuture<Void> sent = rig.tapped.holdNext("commit");
+      CompletableFuture<Void> acknowledged = item.ack();
 
-          rig.await(rig.client.kv().delete(item.key()));
-          sent.complete(null);
+      rig.await(rig.client.kv().delete(item.key()));
+      sent.complete(null);
 
-          assertThat(rig.failureOf(acknowledged)).isInstanceOf(HoldLostException.class);
-          assertThat(((TakenItem<String>) item).isLost()).isTrue();
-          assertThat(rig.drain()).containsExactly("job");
-        });
+      assertThat(rig.failureOf(acknowledged)).isInstanceOf(HoldLostException.class);
+      assertThat(((TakenItem<String>) item).isLost()).isTrue();
+      assertThat(rig.drain()).containsExactly("job");
+    });
   }
 
   @Test

@@ -34,14 +34,13 @@ class BlockingTakesTest {
     static Waiter start(Scene scene, Call call) {
       CompletableFuture<Thread> thread = new CompletableFuture<>();
       CompletableFuture<Boolean> result =
-          scene.anna.run(
-              () -> {
-                thread.complete(Thread.currentThread());
-                try (Delivery<String> item = call.on(scene.anna)) {
-                  scene.events.add(item.payload());
-                  Blocking.getUninterruptibly(scene.anna.coordinator.client(), item.ack());
-                }
-              });
+          scene.anna.run(() -> {
+            thread.complete(Thread.currentThread());
+            try (Delivery<String> item = call.on(scene.anna)) {
+              scene.events.add(item.payload());
+              Blocking.getUninterruptibly(scene.anna.coordinator.client(), item.ack());
+            }
+          });
       scene.pass(1);
       return new Waiter(thread.join(), result);
     }
@@ -69,98 +68,92 @@ class BlockingTakesTest {
   @ParameterizedTest
   @EnumSource
   void waitsForAnItem(Call call) {
-    Scene.run(
-        scene -> {
-          Waiter waiter = Waiter.start(scene, call);
-          assertThat(waiter.result()).isNotDone();
+    Scene.run(scene -> {
+      Waiter waiter = Waiter.start(scene, call);
+      assertThat(waiter.result()).isNotDone();
 
-          queue(scene.bert).put("item");
+      queue(scene.bert).put("item");
 
-          scene.world.await(waiter.result());
-          assertThat(scene.events).containsExactly("item");
-          assertThat(queue(scene.bert).counts()).isEqualTo(new QueueCounts(0, 0, 0, 0));
-        });
+      scene.world.await(waiter.result());
+      assertThat(scene.events).containsExactly("item");
+      assertThat(queue(scene.bert).counts()).isEqualTo(new QueueCounts(0, 0, 0, 0));
+    });
   }
 
   @ParameterizedTest
   @EnumSource
   void anInterruptWithdrawsTheRequest(Call call) {
-    Scene.run(
-        scene -> {
-          Waiter waiter = Waiter.start(scene, call);
+    Scene.run(scene -> {
+      Waiter waiter = Waiter.start(scene, call);
 
-          waiter.interrupt(scene);
+      waiter.interrupt(scene);
 
-          assertThat(waiter.failure(scene)).isInstanceOf(InterruptedException.class);
-          queue(scene.bert).put("item");
-          scene.pass(1);
-          assertFirstDelivery(scene.bert, "item");
-        });
+      assertThat(waiter.failure(scene)).isInstanceOf(InterruptedException.class);
+      queue(scene.bert).put("item");
+      scene.pass(1);
+      assertFirstDelivery(scene.bert, "item");
+    });
   }
 
   /** The interrupts come ever later: before the claim, during it, and finally after it. */
   @ParameterizedTest
   @EnumSource
   void anInterruptAtAnyMomentLosesNoItem(Call call) {
-    Scene.run(
-        scene -> {
-          for (int micros = 0; scene.events.isEmpty(); micros += 250) {
-            String payload = "item " + micros;
-            Waiter waiter = Waiter.start(scene, call);
-            queue(scene.bert).put(payload);
-            scene.world.advance(Duration.ofNanos(micros * 1_000L));
+    Scene.run(scene -> {
+      for (int micros = 0; scene.events.isEmpty(); micros += 250) {
+        String payload = "item " + micros;
+        Waiter waiter = Waiter.start(scene, call);
+        queue(scene.bert).put(payload);
+        scene.world.advance(Duration.ofNanos(micros * 1_000L));
 
-            waiter.interrupt(scene);
+        waiter.interrupt(scene);
 
-            scene.pass(1);
-            assertThat(waiter.result()).isDone();
-            if (!scene.events.contains(payload)) {
-              assertFirstDelivery(scene.bert, payload);
-            }
-            assertThat(queue(scene.bert).counts()).isEqualTo(new QueueCounts(0, 0, 0, 0));
-          }
-        });
+        scene.pass(1);
+        assertThat(waiter.result()).isDone();
+        if (!scene.events.contains(payload)) {
+          assertFirstDelivery(scene.bert, payload);
+        }
+        assertThat(queue(scene.bert).counts()).isEqualTo(new QueueCounts(0, 0, 0, 0));
+      }
+    });
   }
 
   @Test
   void aTimeoutWithdrawsTheRequest() {
-    Scene.run(
-        scene -> {
-          assertThat(queue(scene.anna).poll(SECOND)).isEmpty();
+    Scene.run(scene -> {
+      assertThat(queue(scene.anna).poll(SECOND)).isEmpty();
 
-          queue(scene.bert).put("item");
-          scene.pass(1);
+      queue(scene.bert).put("item");
+      scene.pass(1);
 
-          assertFirstDelivery(scene.bert, "item");
-        });
+      assertFirstDelivery(scene.bert, "item");
+    });
   }
 
   @Test
   void theShortestTimeoutFindsAnItemThatIsThere() {
-    Scene.run(
-        scene -> {
-          queue(scene.anna).put("item");
+    Scene.run(scene -> {
+      queue(scene.anna).put("item");
 
-          assertThat(queue(scene.anna).poll(Duration.ZERO)).isPresent();
-          assertThat(queue(scene.anna).poll(Duration.ZERO)).isEmpty();
-          assertThatIllegalArgumentException()
-              .isThrownBy(() -> queue(scene.anna).poll(Duration.ofNanos(-1)));
-        });
+      assertThat(queue(scene.anna).poll(Duration.ZERO)).isPresent();
+      assertThat(queue(scene.anna).poll(Duration.ZERO)).isEmpty();
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> queue(scene.anna).poll(Duration.ofNanos(-1)));
+    });
   }
 
   @ParameterizedTest
   @EnumSource
   void closingTheCoordinatorEndsTheWait(Call call) {
-    Scene.run(
-        scene -> {
-          CoordinatedQueue<String> queue = queue(scene.anna);
-          Waiter waiter = Waiter.start(scene, call);
+    Scene.run(scene -> {
+      CoordinatedQueue<String> queue = queue(scene.anna);
+      Waiter waiter = Waiter.start(scene, call);
 
-          scene.anna.coordinator.close();
+      scene.anna.coordinator.close();
 
-          assertThat(waiter.failure(scene)).hasMessage("the coordinator is closed");
-          assertThatIllegalStateException().isThrownBy(queue::take);
-          assertThatIllegalStateException().isThrownBy(() -> queue.poll(SECOND));
-        });
+      assertThat(waiter.failure(scene)).hasMessage("the coordinator is closed");
+      assertThatIllegalStateException().isThrownBy(queue::take);
+      assertThatIllegalStateException().isThrownBy(() -> queue.poll(SECOND));
+    });
   }
 }

@@ -49,50 +49,47 @@ class DelayedFrontTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void anItemWithATimeInThePastIsDelivered(boolean isPutFirst) {
-    QueueRig.run(
-        rig -> {
-          age(rig);
-          if (isPutFirst) {
-            rig.await(putInThePast(rig));
-          }
-          CompletableFuture<Delivery<String>> taking = rig.queue.take();
-          if (!isPutFirst) {
-            rig.settle();
-            rig.await(putInThePast(rig));
-          }
-          rig.settle();
-          assertThat(taking).isCompletedWithValueMatching(item -> item.payload().equals("past"));
-        });
+    QueueRig.run(rig -> {
+      age(rig);
+      if (isPutFirst) {
+        rig.await(putInThePast(rig));
+      }
+      CompletableFuture<Delivery<String>> taking = rig.queue.take();
+      if (!isPutFirst) {
+        rig.settle();
+        rig.await(putInThePast(rig));
+      }
+      rig.settle();
+      assertThat(taking).isCompletedWithValueMatching(item -> item.payload().equals("past"));
+    });
   }
 
   @Test
   void anItemThatIsPutDuringAReadIsDelivered() {
-    QueueRig.run(
-        rig -> {
-          age(rig);
-          CompletableFuture<Void> answer = rig.tapped.holdNextAnswer("commit");
-          CompletableFuture<Delivery<String>> taking = rig.queue.take();
-          rig.settle();
-          rig.await(putInThePast(rig));
-          rig.settle();
-          answer.complete(null);
-          rig.settle();
-          assertThat(taking).isCompletedWithValueMatching(item -> item.payload().equals("past"));
-        });
+    QueueRig.run(rig -> {
+      age(rig);
+      CompletableFuture<Void> answer = rig.tapped.holdNextAnswer("commit");
+      CompletableFuture<Delivery<String>> taking = rig.queue.take();
+      rig.settle();
+      rig.await(putInThePast(rig));
+      rig.settle();
+      answer.complete(null);
+      rig.settle();
+      assertThat(taking).isCompletedWithValueMatching(item -> item.payload().equals("past"));
+    });
   }
 
   @Test
   void countsIncludeItemsBeforeWhatTheyLeaveOut() {
-    QueueRig.run(
-        rig -> {
-          age(rig);
-          for (int i = 0; i < 3; i++) {
-            assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(0, 0, 0, 0));
-          }
-          rig.await(putInThePast(rig));
-          rig.await(rig.other().put("urgent", ItemOptions.DEFAULT.withPriority(1)));
-          assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(2, 0, 0, 0));
-        });
+    QueueRig.run(rig -> {
+      age(rig);
+      for (int i = 0; i < 3; i++) {
+        assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(0, 0, 0, 0));
+      }
+      rig.await(putInThePast(rig));
+      rig.await(rig.other().put("urgent", ItemOptions.DEFAULT.withPriority(1)));
+      assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(2, 0, 0, 0));
+    });
   }
 
   /** There are more items than a consumer remembers, and they come and go in any order. */

@@ -99,74 +99,69 @@ class DepthSimulationTest {
 
   @Test
   void timersThatBecomeDueBehindAHungHandlerWaitAndAge() {
-    simulate(
-        app -> {
-          CoordinatedTimers<String> timers = app.coordinator.timers("t", Codec.UTF8);
-          timers.set("hangs", app.in(Duration.ZERO), "");
-          timers.onDue(1, timer -> app.hang());
-          app.world.await("the run", () -> app.runs == 1);
-          for (int i = 0; i < 70; i++) { // More than a consumer or a count remembers.
-            timers.set("soon" + i, app.in(ofMinutes(2)), "");
-          }
-          timers.set("far", app.in(ofDays(1)), "");
+    simulate(app -> {
+      CoordinatedTimers<String> timers = app.coordinator.timers("t", Codec.UTF8);
+      timers.set("hangs", app.in(Duration.ZERO), "");
+      timers.onDue(1, timer -> app.hang());
+      app.world.await("the run", () -> app.runs == 1);
+      for (int i = 0; i < 70; i++) { // More than a consumer or a count remembers.
+        timers.set("soon" + i, app.in(ofMinutes(2)), "");
+      }
+      timers.set("far", app.in(ofDays(1)), "");
 
-          app.expectAfter(ofMinutes(1), new QueueCounts(0, 1, 71, 0), ofMinutes(1));
-          assertThat(app.longestWait).isZero();
-          app.expectAfter(ofMinutes(2), new QueueCounts(70, 1, 1, 0), ofMinutes(3));
-          assertThat(app.longestWait).isBetween(ofSeconds(50), ofSeconds(90));
-          timers.set("past", app.in(ofHours(-1)), "");
-          app.expectAfter(ofSeconds(1), new QueueCounts(71, 1, 1, 0), ofHours(1));
-        });
+      app.expectAfter(ofMinutes(1), new QueueCounts(0, 1, 71, 0), ofMinutes(1));
+      assertThat(app.longestWait).isZero();
+      app.expectAfter(ofMinutes(2), new QueueCounts(70, 1, 1, 0), ofMinutes(3));
+      assertThat(app.longestWait).isBetween(ofSeconds(50), ofSeconds(90));
+      timers.set("past", app.in(ofHours(-1)), "");
+      app.expectAfter(ofSeconds(1), new QueueCounts(71, 1, 1, 0), ofHours(1));
+    });
   }
 
   @Test
   void anInstanceWhoseHandlersAllHangGoesOnMeasuringAndKeepsItsName() {
-    simulate(
-        app -> {
-          CoordinatedQueue<String> queue = app.coordinator.queue("q", Codec.UTF8);
-          queue.put("hangs");
-          var unused = queue.onItem(1, payload -> app.hang());
+    simulate(app -> {
+      CoordinatedQueue<String> queue = app.coordinator.queue("q", Codec.UTF8);
+      queue.put("hangs");
+      var unused = queue.onItem(1, payload -> app.hang());
 
-          app.expectAfter(ofMinutes(25), new QueueCounts(0, 1, 0, 0), ofMinutes(25));
-          KeyRange notes = KeyRange.prefix("q" + Note.INFIX);
-          assertThat(app.world.await(app.coordinator.client().kv().get(notes)).kvs()).hasSize(1);
-        });
+      app.expectAfter(ofMinutes(25), new QueueCounts(0, 1, 0, 0), ofMinutes(25));
+      KeyRange notes = KeyRange.prefix("q" + Note.INFIX);
+      assertThat(app.world.await(app.coordinator.client().kv().get(notes)).kvs()).hasSize(1);
+    });
   }
 
   @Test
   void aDelayedItemWaitsAndAgesFromItsDueTime() {
-    simulate(
-        app -> {
-          WorkQueue<String> queue = app.coordinator.queue("q", Codec.UTF8).async();
-          app.world.await(queue.put("soon", ItemOptions.DEFAULT.withDelay(ofMinutes(2))));
-          app.world.await(queue.put("tomorrow", ItemOptions.DEFAULT.withDelay(ofDays(1))));
+    simulate(app -> {
+      WorkQueue<String> queue = app.coordinator.queue("q", Codec.UTF8).async();
+      app.world.await(queue.put("soon", ItemOptions.DEFAULT.withDelay(ofMinutes(2))));
+      app.world.await(queue.put("tomorrow", ItemOptions.DEFAULT.withDelay(ofDays(1))));
 
-          app.expectAfter(ofMinutes(1), new QueueCounts(0, 0, 2, 0), Duration.ZERO);
-          app.expectAfter(ofMinutes(2), new QueueCounts(1, 0, 1, 0), ofMinutes(1));
-          assertThat(app.world.await(queue.counts())).isEqualTo(new QueueCounts(1, 0, 1, 0));
-        });
+      app.expectAfter(ofMinutes(1), new QueueCounts(0, 0, 2, 0), Duration.ZERO);
+      app.expectAfter(ofMinutes(2), new QueueCounts(1, 0, 1, 0), ofMinutes(1));
+      assertThat(app.world.await(queue.counts())).isEqualTo(new QueueCounts(1, 0, 1, 0));
+    });
   }
 
   @Test
   void theBackOffOfAnItemIsNoPartOfItsAge() {
-    simulate(
-        app -> {
-          CoordinatedQueue<String> queue = app.coordinator.queue("q", Codec.UTF8, PATIENT);
-          queue.put("x");
-          var unused = queue.onItem(1, payload -> failOnceAndHang(app));
-          expectAgeAfterBackOff(app);
-        });
+    simulate(app -> {
+      CoordinatedQueue<String> queue = app.coordinator.queue("q", Codec.UTF8, PATIENT);
+      queue.put("x");
+      var unused = queue.onItem(1, payload -> failOnceAndHang(app));
+      expectAgeAfterBackOff(app);
+    });
   }
 
   @Test
   void theBackOffOfATimerIsNoPartOfItsAge() {
-    simulate(
-        app -> {
-          CoordinatedTimers<String> timers = app.coordinator.timers("t", Codec.UTF8, PATIENT);
-          timers.set("k", app.in(ofDays(-365)), "a payload is no field\nwake=1\n\n");
-          timers.onDue(1, timer -> failOnceAndHang(app));
-          expectAgeAfterBackOff(app);
-        });
+    simulate(app -> {
+      CoordinatedTimers<String> timers = app.coordinator.timers("t", Codec.UTF8, PATIENT);
+      timers.set("k", app.in(ofDays(-365)), "a payload is no field\nwake=1\n\n");
+      timers.onDue(1, timer -> failOnceAndHang(app));
+      expectAgeAfterBackOff(app);
+    });
   }
 
   private static void failOnceAndHang(App app) throws Exception {
@@ -187,32 +182,30 @@ class DepthSimulationTest {
 
   @Test
   void anItemOfALowPriorityAgesBehindManyNewerOnes() {
-    simulate(
-        app -> {
-          CoordinatedQueue<String> queue = app.coordinator.queue("q", Codec.UTF8);
-          queue.put("old", ItemOptions.DEFAULT.withPriority(-1));
-          app.pass(ofMinutes(2));
-          for (int i = 0; i < 30; i++) {
-            queue.put("new", ItemOptions.DEFAULT.withPriority(i % 2));
-          }
+    simulate(app -> {
+      CoordinatedQueue<String> queue = app.coordinator.queue("q", Codec.UTF8);
+      queue.put("old", ItemOptions.DEFAULT.withPriority(-1));
+      app.pass(ofMinutes(2));
+      for (int i = 0; i < 30; i++) {
+        queue.put("new", ItemOptions.DEFAULT.withPriority(i % 2));
+      }
 
-          app.expectAfter(Duration.ZERO, new QueueCounts(31, 0, 0, 0), ofMinutes(2));
-        });
+      app.expectAfter(Duration.ZERO, new QueueCounts(31, 0, 0, 0), ofMinutes(2));
+    });
   }
 
   @Test
   void theDeadLettersOfTimersAreCounted() {
-    simulate(
-        app -> {
-          CoordinatedTimers<String> timers = app.coordinator.timers("t", Codec.UTF8);
-          timers.set("k", app.in(Duration.ZERO), "");
-          timers.onDue(
-              1,
-              timer -> {
-                throw new PermanentFailureException("thrown by the test");
-              });
+    simulate(app -> {
+      CoordinatedTimers<String> timers = app.coordinator.timers("t", Codec.UTF8);
+      timers.set("k", app.in(Duration.ZERO), "");
+      timers.onDue(
+          1,
+          timer -> {
+            throw new PermanentFailureException("thrown by the test");
+          });
 
-          app.expectAfter(ofSeconds(5), new QueueCounts(0, 0, 0, 1), Duration.ZERO);
-        });
+      app.expectAfter(ofSeconds(5), new QueueCounts(0, 0, 0, 1), Duration.ZERO);
+    });
   }
 }

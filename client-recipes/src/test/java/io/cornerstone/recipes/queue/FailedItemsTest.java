@@ -38,7 +38,8 @@ class FailedItemsTest {
   private static final String DOWN_TEXT =
       """
       java.lang.IllegalStateException: no invoice
-      caused by java.net.ConnectException: Connection refused""";
+      caused by java.net.ConnectException: Connection refused\
+      """;
 
   @Test
   void theDelaysDoubleUpToTheirLimit() {
@@ -46,11 +47,10 @@ class FailedItemsTest {
         QueueOptions.DEFAULT.withDeliveriesMax(5).withBackoff(ofSeconds(10), ofSeconds(40)),
         rig -> {
           List<Instant> runs = new ArrayList<>();
-          rig.startWorker(
-              item -> {
-                runs.add(now(rig)); // The worker's clock drifts, and it sets the delays.
-                throw DOWN;
-              });
+          rig.startWorker(item -> {
+            runs.add(now(rig)); // The worker's clock drifts, and it sets the delays.
+            throw DOWN;
+          });
           rig.await(rig.queue.put("job"));
           rig.world.advance(ofMinutes(3));
 
@@ -85,45 +85,42 @@ class FailedItemsTest {
 
   @Test
   void byDefaultAnItemOutlastsAnOutageOfSixMinutes() {
-    QueueRig.run(
-        rig -> {
-          Duration end = rig.world.elapsed().plusMinutes(6);
-          rig.startWorker(
-              item -> {
-                if (rig.world.elapsed().compareTo(end) < 0) {
-                  throw DOWN;
-                }
-                return List.of();
-              });
-          rig.await(rig.queue.put("job"));
-          rig.world.advance(ofMinutes(11));
+    QueueRig.run(rig -> {
+      Duration end = rig.world.elapsed().plusMinutes(6);
+      rig.startWorker(item -> {
+        if (rig.world.elapsed().compareTo(end) < 0) {
+          throw DOWN;
+        }
+        return List.of();
+      });
+      rig.await(rig.queue.put("job"));
+      rig.world.advance(ofMinutes(11));
 
-          assertThat(rig.itemKeys()).isEmpty();
-        });
+      assertThat(rig.itemKeys()).isEmpty();
+    });
   }
 
   @Test
   void aPermanentFailureIsNotRetriedAndNamesItsWorker() {
-    QueueRig.run(
-        rig -> {
-          Coordinator shop =
-              Coordinator.of(rig.client, CoordinatorOptions.DEFAULT.withInstanceName("shop-1"));
-          CoordinatedQueue<String> orders = shop.queue("q", Codec.UTF8);
-          orders.onItem(
-              1,
-              order -> {
-                throw new IOException("wrapped", new PermanentFailureException("no " + order));
-              });
-          Instant before = now(rig);
-          rig.await(rig.queue.put("order 7"));
-          rig.settle();
+    QueueRig.run(rig -> {
+      Coordinator shop =
+          Coordinator.of(rig.client, CoordinatorOptions.DEFAULT.withInstanceName("shop-1"));
+      CoordinatedQueue<String> orders = shop.queue("q", Codec.UTF8);
+      orders.onItem(
+          1,
+          order -> {
+            throw new IOException("wrapped", new PermanentFailureException("no " + order));
+          });
+      Instant before = now(rig);
+      rig.await(rig.queue.put("order 7"));
+      rig.settle();
 
-          assertThat(letter(rig).deliveries()).isOne();
-          ItemFailure failure = letter(rig).lastFailure().orElseThrow();
-          assertThat(failure.error()).contains("IOException: wrapped", "no order 7");
-          assertThat(failure.worker()).isEqualTo("shop-1");
-          assertThat(failure.time()).isBetween(before.minusMillis(1), now(rig));
-        });
+      assertThat(letter(rig).deliveries()).isOne();
+      ItemFailure failure = letter(rig).lastFailure().orElseThrow();
+      assertThat(failure.error()).contains("IOException: wrapped", "no order 7");
+      assertThat(failure.worker()).isEqualTo("shop-1");
+      assertThat(failure.time()).isBetween(before.minusMillis(1), now(rig));
+    });
   }
 
   @Test
@@ -167,14 +164,12 @@ class FailedItemsTest {
 
   @Test
   void anItemThatWillBeRetriedStoresLittle() {
-    QueueRig.run(
-        rig -> {
-          String id = fail(rig, new Exception("x".repeat(1_000), DOWN));
+    QueueRig.run(rig -> {
+      String id = fail(rig, new Exception("x".repeat(1_000), DOWN));
 
-          assertThat(
-                  rig.await(rig.client.kv().get("q/last-error/" + id)).kvs().get(0).value().size())
-              .isLessThan(350);
-        });
+      assertThat(rig.await(rig.client.kv().get("q/last-error/" + id)).kvs().get(0).value().size())
+          .isLessThan(350);
+    });
   }
 
   @Test
@@ -195,37 +190,35 @@ class FailedItemsTest {
 
   @Test
   void aLostItemGetsNoError() {
-    QueueRig.run(
-        rig -> {
-          rig.await(rig.queue.put("job"));
-          Delivery<String> late = rig.await(rig.queue.take());
-          rig.await(rig.client.kv().delete(late.key()));
-          assertThat(rig.drain()).containsExactly("job");
+    QueueRig.run(rig -> {
+      rig.await(rig.queue.put("job"));
+      Delivery<String> late = rig.await(rig.queue.take());
+      rig.await(rig.client.kv().delete(late.key()));
+      assertThat(rig.drain()).containsExactly("job");
 
-          rig.await(late.fail(DOWN));
+      rig.await(late.fail(DOWN));
 
-          assertThat(rig.itemKeys()).isEmpty();
-        });
+      assertThat(rig.itemKeys()).isEmpty();
+    });
   }
 
   @Test
   void theErrorGoesWithItsItem() {
-    QueueRig.run(
-        rig -> {
-          Exception permanent = new PermanentFailureException("invalid");
-          fail(rig, DOWN);
-          rig.await(rig.await(rig.queue.take()).ack());
-          fail(rig, DOWN);
-          rig.await(rig.queue.ackAll(rig.await(rig.queue.takeBatch(5))));
-          assertThat(rig.await(rig.queue.cancel(fail(rig, DOWN)))).isTrue();
-          fail(rig, permanent);
-          rig.await(rig.queue.deadLetters().delete(letter(rig)));
-          fail(rig, permanent);
-          rig.await(rig.queue.deadLetters().replay(letter(rig)));
+    QueueRig.run(rig -> {
+      Exception permanent = new PermanentFailureException("invalid");
+      fail(rig, DOWN);
+      rig.await(rig.await(rig.queue.take()).ack());
+      fail(rig, DOWN);
+      rig.await(rig.queue.ackAll(rig.await(rig.queue.takeBatch(5))));
+      assertThat(rig.await(rig.queue.cancel(fail(rig, DOWN)))).isTrue();
+      fail(rig, permanent);
+      rig.await(rig.queue.deadLetters().delete(letter(rig)));
+      fail(rig, permanent);
+      rig.await(rig.queue.deadLetters().replay(letter(rig)));
 
-          assertThat(rig.drain()).hasSize(1);
-          assertThat(rig.itemKeys()).isEmpty();
-        });
+      assertThat(rig.drain()).hasSize(1);
+      assertThat(rig.itemKeys()).isEmpty();
+    });
   }
 
   @Test
@@ -277,16 +270,15 @@ class FailedItemsTest {
     StoredFailure stored =
         new StoredFailure(DOWN_TEXT, Instant.parse("2025-12-26T19:10:00Z"), "shop-1", 10);
     assertThat(keys).containsValue(FailureFormat.encode(stored).utf8());
-    QueueRig.run(
-        rig -> {
-          keys.forEach((key, value) -> rig.await(rig.client.kv().put("" + key, "" + value)));
+    QueueRig.run(rig -> {
+      keys.forEach((key, value) -> rig.await(rig.client.kv().put("" + key, "" + value)));
 
-          assertThat(letter(rig).lastFailure())
-              .contains(new ItemFailure(DOWN_TEXT, stored.time(), "shop-1", 10));
-          assertThat(rig.await(rig.queue.deadLetters().replayFirst(10))).isOne();
-          assertThat(rig.drain()).containsExactly("order 7", "order 8");
-          assertThat(rig.itemKeys()).isEmpty();
-        });
+      assertThat(letter(rig).lastFailure())
+          .contains(new ItemFailure(DOWN_TEXT, stored.time(), "shop-1", 10));
+      assertThat(rig.await(rig.queue.deadLetters().replayFirst(10))).isOne();
+      assertThat(rig.drain()).containsExactly("order 7", "order 8");
+      assertThat(rig.itemKeys()).isEmpty();
+    });
   }
 
   @Test

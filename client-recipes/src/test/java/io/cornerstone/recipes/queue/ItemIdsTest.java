@@ -38,37 +38,32 @@ class ItemIdsTest {
 
   @Test
   void concurrentPutsWithOneKeyAddOneItem() {
-    QueueRig.run(
-        rig -> {
-          List<CompletableFuture<String>> ids = new ArrayList<>();
-          for (WorkQueue<String> queue : List.of(rig.queue, rig.other(), rig.other())) {
-            for (int i = 0; i < 50; i++) {
-              ids.add(queue.submit("same", KEYED));
-              ids.add(queue.submit("own", PLAIN.withDeduplicationKey("key " + i)));
-            }
-          }
+    QueueRig.run(rig -> {
+      List<CompletableFuture<String>> ids = new ArrayList<>();
+      for (WorkQueue<String> queue : List.of(rig.queue, rig.other(), rig.other())) {
+        for (int i = 0; i < 50; i++) {
+          ids.add(queue.submit("same", KEYED));
+          ids.add(queue.submit("own", PLAIN.withDeduplicationKey("key " + i)));
+        }
+      }
 
-          assertThat(ids.stream().map(rig::await).distinct()).hasSize(51);
-          assertThat(rig.await(rig.queue.counts()).waiting()).isEqualTo(51);
-        });
+      assertThat(ids.stream().map(rig::await).distinct()).hasSize(51);
+      assertThat(rig.await(rig.queue.counts()).waiting()).isEqualTo(51);
+    });
   }
 
   @Test
   void aKeyIsFreeAfterAnAcknowledgementThatLeavesItsMarker() {
-    QueueRig.run(
-        rig -> {
-          String id = rig.await(rig.queue.submit("first", KEYED));
-          rig.await(
-              rig.client
-                  .txn()
-                  .then(Op.delete("q/ready/" + id), Op.delete("q/body/" + id))
-                  .commit());
+    QueueRig.run(rig -> {
+      String id = rig.await(rig.queue.submit("first", KEYED));
+      rig.await(
+          rig.client.txn().then(Op.delete("q/ready/" + id), Op.delete("q/body/" + id)).commit());
 
-          rig.await(rig.queue.put("second", KEYED));
+      rig.await(rig.queue.put("second", KEYED));
 
-          assertThat(rig.drain()).containsExactly("second");
-          assertThat(rig.itemKeys()).isEmpty();
-        });
+      assertThat(rig.drain()).containsExactly("second");
+      assertThat(rig.itemKeys()).isEmpty();
+    });
   }
 
   @Test
@@ -89,98 +84,92 @@ class ItemIdsTest {
 
   @Test
   void aLateCopyOfAPutThatWasADuplicateAddsNoItem() {
-    QueueRig.run(
-        rig -> {
-          rig.await(rig.queue.put("registers"));
-          rig.drain();
-          rig.tapped.holdNext("commit").complete(null); // The read.
-          CompletableFuture<Void> late = rig.tapped.delayNext("commit", QueueRig.lost());
-          CompletableFuture<Void> repeat = rig.tapped.holdNext("commit");
-          CompletableFuture<String> loser = rig.queue.submit("loser", KEYED);
-          rig.settle();
-          String id = rig.await(rig.other().submit("winner", KEYED));
-          repeat.complete(null);
-          assertThat(rig.await(loser)).isEqualTo(id);
-          assertThat(rig.drain()).containsExactly("winner");
+    QueueRig.run(rig -> {
+      rig.await(rig.queue.put("registers"));
+      rig.drain();
+      rig.tapped.holdNext("commit").complete(null); // The read.
+      CompletableFuture<Void> late = rig.tapped.delayNext("commit", QueueRig.lost());
+      CompletableFuture<Void> repeat = rig.tapped.holdNext("commit");
+      CompletableFuture<String> loser = rig.queue.submit("loser", KEYED);
+      rig.settle();
+      String id = rig.await(rig.other().submit("winner", KEYED));
+      repeat.complete(null);
+      assertThat(rig.await(loser)).isEqualTo(id);
+      assertThat(rig.drain()).containsExactly("winner");
 
-          late.complete(null);
-          rig.settle();
+      late.complete(null);
+      rig.settle();
 
-          rig.await(rig.queue.put("next"));
-          assertThat(rig.drain()).containsExactly("next");
-        });
+      rig.await(rig.queue.put("next"));
+      assertThat(rig.drain()).containsExactly("next");
+    });
   }
 
   @Test
   void aPutWithAKeyWhoseResponseIsLostReturnsItsOwnId() {
-    QueueRig.run(
-        rig -> {
-          rig.await(rig.queue.put("registers"));
-          rig.drain();
-          rig.tapped.holdNext("commit").complete(null); // The read.
-          rig.tapped.loseNextAnswer("commit", QueueRig.lost());
-          CompletableFuture<Void> repeat = rig.tapped.holdNext("commit");
-          CompletableFuture<String> id = rig.queue.submit("once", KEYED);
-          Delivery<String> item = rig.await(rig.other().take());
-          rig.await(item.ack());
-          repeat.complete(null);
+    QueueRig.run(rig -> {
+      rig.await(rig.queue.put("registers"));
+      rig.drain();
+      rig.tapped.holdNext("commit").complete(null); // The read.
+      rig.tapped.loseNextAnswer("commit", QueueRig.lost());
+      CompletableFuture<Void> repeat = rig.tapped.holdNext("commit");
+      CompletableFuture<String> id = rig.queue.submit("once", KEYED);
+      Delivery<String> item = rig.await(rig.other().take());
+      rig.await(item.ack());
+      repeat.complete(null);
 
-          assertThat(rig.await(id)).isEqualTo(item.itemId());
-          assertThat(rig.itemKeys()).isEmpty();
-        });
+      assertThat(rig.await(id)).isEqualTo(item.itemId());
+      assertThat(rig.itemKeys()).isEmpty();
+    });
   }
 
   @Test
   void waitingAndDelayedItemsCanBeCancelledOnce() {
-    QueueRig.run(
-        rig -> {
-          String postponed = rig.await(rig.queue.submit("postponed", PLAIN));
-          rig.await(rig.await(rig.queue.take()).nack(HOUR));
-          String returned = rig.await(rig.queue.submit("returned", PLAIN));
-          Delivery<String> item = rig.await(rig.queue.take());
-          assertThat(rig.await(rig.queue.cancel(returned))).isFalse();
-          rig.await(item.nack());
-          String waiting = rig.await(rig.queue.submit("waiting", PLAIN));
-          String delayed = rig.await(rig.queue.submit("delayed", KEYED.withDelay(HOUR)));
+    QueueRig.run(rig -> {
+      String postponed = rig.await(rig.queue.submit("postponed", PLAIN));
+      rig.await(rig.await(rig.queue.take()).nack(HOUR));
+      String returned = rig.await(rig.queue.submit("returned", PLAIN));
+      Delivery<String> item = rig.await(rig.queue.take());
+      assertThat(rig.await(rig.queue.cancel(returned))).isFalse();
+      rig.await(item.nack());
+      String waiting = rig.await(rig.queue.submit("waiting", PLAIN));
+      String delayed = rig.await(rig.queue.submit("delayed", KEYED.withDelay(HOUR)));
 
-          for (String id : List.of(postponed, returned, waiting, delayed)) {
-            assertThat(rig.await(rig.queue.cancel(id))).as(id).isTrue();
-            assertThat(rig.await(rig.queue.cancel(id))).as(id).isFalse();
-          }
-          assertThat(rig.itemKeys()).isEmpty();
-          assertThatIllegalArgumentException().isThrownBy(() -> rig.queue.cancel("order/7"));
-        });
+      for (String id : List.of(postponed, returned, waiting, delayed)) {
+        assertThat(rig.await(rig.queue.cancel(id))).as(id).isTrue();
+        assertThat(rig.await(rig.queue.cancel(id))).as(id).isFalse();
+      }
+      assertThat(rig.itemKeys()).isEmpty();
+      assertThatIllegalArgumentException().isThrownBy(() -> rig.queue.cancel("order/7"));
+    });
   }
 
   @Test
   void anItemThatIsTakenDuringItsCancellationStays() {
-    QueueRig.run(
-        rig -> {
-          String id = rig.await(rig.queue.submit("job", PLAIN));
-          CompletableFuture<Void> read = rig.tapped.holdNextAnswer("commit");
-          CompletableFuture<Boolean> cancelled = rig.queue.cancel(id);
-          rig.settle();
-          Delivery<String> item = rig.await(rig.other().take());
-          read.complete(null);
+    QueueRig.run(rig -> {
+      String id = rig.await(rig.queue.submit("job", PLAIN));
+      CompletableFuture<Void> read = rig.tapped.holdNextAnswer("commit");
+      CompletableFuture<Boolean> cancelled = rig.queue.cancel(id);
+      rig.settle();
+      Delivery<String> item = rig.await(rig.other().take());
+      read.complete(null);
 
-          assertThat(rig.await(cancelled)).isFalse();
-          rig.await(item.nack());
-          assertThat(rig.drain()).containsExactly("job");
-        });
+      assertThat(rig.await(cancelled)).isFalse();
+      rig.await(item.nack());
+      assertThat(rig.drain()).containsExactly("job");
+    });
   }
 
   @Test
   void aCancellationWhoseResponseIsLostDoesNotGuess() {
-    QueueRig.run(
-        rig -> {
-          String id = rig.await(rig.queue.submit("job", PLAIN));
-          rig.tapped.holdNext("commit").complete(null); // The read.
-          rig.tapped.loseNextAnswer("commit", QueueRig.lost());
+    QueueRig.run(rig -> {
+      String id = rig.await(rig.queue.submit("job", PLAIN));
+      rig.tapped.holdNext("commit").complete(null); // The read.
+      rig.tapped.loseNextAnswer("commit", QueueRig.lost());
 
-          assertThat(rig.failureOf(rig.queue.cancel(id)))
-              .isInstanceOf(IndeterminateException.class);
-          assertThat(rig.itemKeys()).isEmpty();
-        });
+      assertThat(rig.failureOf(rig.queue.cancel(id))).isInstanceOf(IndeterminateException.class);
+      assertThat(rig.itemKeys()).isEmpty();
+    });
   }
 
   @Test

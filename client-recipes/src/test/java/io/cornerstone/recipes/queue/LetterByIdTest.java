@@ -19,35 +19,33 @@ class LetterByIdTest {
 
   @Test
   void findsAndDeletesOneLetter() {
-    Scene.run(
-        scene -> {
-          CoordinatedQueue<String> queue = scene.anna.coordinator.queue("q", Codec.UTF8);
-          bury(scene, queue, "a");
-          String id = bury(scene, queue, "b");
+    Scene.run(scene -> {
+      CoordinatedQueue<String> queue = scene.anna.coordinator.queue("q", Codec.UTF8);
+      bury(scene, queue, "a");
+      String id = bury(scene, queue, "b");
 
-          DeadLetter<String> letter = queue.deadLetter(id).orElseThrow();
-          assertThat(letter.payload()).isEqualTo("b");
-          assertThat(letter.lastFailure().orElseThrow().error()).contains("bad b");
-          queue.delete(letter);
+      DeadLetter<String> letter = queue.deadLetter(id).orElseThrow();
+      assertThat(letter.payload()).isEqualTo("b");
+      assertThat(letter.lastFailure().orElseThrow().error()).contains("bad b");
+      queue.delete(letter);
 
-          assertThat(queue.deadLetter(id)).isEmpty();
-          assertThat(queue.deadLetters(5)).map(DeadLetter::payload).containsExactly("a");
-          assertThatIllegalArgumentException().isThrownBy(() -> queue.deadLetter("no id"));
-        });
+      assertThat(queue.deadLetter(id)).isEmpty();
+      assertThat(queue.deadLetters(5)).map(DeadLetter::payload).containsExactly("a");
+      assertThatIllegalArgumentException().isThrownBy(() -> queue.deadLetter("no id"));
+    });
   }
 
   @Test
   void aLetterThatWasReplayedIsNeitherFoundNorDeleted() {
-    Scene.run(
-        scene -> {
-          CoordinatedQueue<String> queue = scene.anna.coordinator.queue("q", Codec.UTF8);
-          DeadLetter<String> letter = queue.deadLetter(bury(scene, queue, "a")).orElseThrow();
+    Scene.run(scene -> {
+      CoordinatedQueue<String> queue = scene.anna.coordinator.queue("q", Codec.UTF8);
+      DeadLetter<String> letter = queue.deadLetter(bury(scene, queue, "a")).orElseThrow();
 
-          queue.replay(letter);
-          queue.delete(letter);
+      queue.replay(letter);
+      queue.delete(letter);
 
-          assertThat(queue.deadLetter(letter.itemId())).isEmpty();
-          assertThat(queue.take().payload()).isEqualTo("a");
-        });
+      assertThat(queue.deadLetter(letter.itemId())).isEmpty();
+      assertThat(queue.take().payload()).isEqualTo("a");
+    });
   }
 }

@@ -54,12 +54,11 @@ final class Meter {
               Object result = method.invoke(target, arguments);
               if (result instanceof CompletableFuture<?> answer) {
                 requests++;
-                return answer.whenComplete(
-                    (value, failure) -> {
-                      if (value instanceof TxnResult txn) {
-                        count(txn);
-                      }
-                    });
+                return answer.whenComplete((value, failure) -> {
+                  if (value instanceof TxnResult txn) {
+                    count(txn);
+                  }
+                });
               }
               Class<?> part = method.getReturnType();
               return part == Kv.class || part == Txn.class ? wrap(part, result) : result;

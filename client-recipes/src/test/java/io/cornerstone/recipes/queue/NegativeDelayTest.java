@@ -13,20 +13,18 @@ class NegativeDelayTest {
   void anItemIsReadyAtOnce() {
     ItemOptions late = ItemOptions.DEFAULT.withDelay(PASSED);
     assertThat(late.delay()).isZero();
-    QueueRig.run(
-        rig -> {
-          rig.await(rig.queue.put("late", late));
-          assertThat(rig.drain()).containsExactly("late");
-        });
+    QueueRig.run(rig -> {
+      rig.await(rig.queue.put("late", late));
+      assertThat(rig.drain()).containsExactly("late");
+    });
   }
 
   @Test
   void aNackReturnsTheItemAtOnce() {
-    QueueRig.run(
-        rig -> {
-          rig.await(rig.queue.put("late"));
-          rig.await(rig.await(rig.queue.take()).nack(PASSED));
-          assertThat(rig.drain()).containsExactly("late");
-        });
+    QueueRig.run(rig -> {
+      rig.await(rig.queue.put("late"));
+      rig.await(rig.await(rig.queue.take()).nack(PASSED));
+      assertThat(rig.drain()).containsExactly("late");
+    });
   }
 }

@@ -40,36 +40,34 @@ class NestedNamesTest {
 
   @Test
   void itemsOfEveryPriorityAreCountedBetweenThem() {
-    QueueRig.run(
-        rig -> {
-          fill(rig, "q/ready");
-          for (int priority : List.of(Integer.MAX_VALUE, 70_000, 0, -70_000, Integer.MIN_VALUE)) {
-            for (int i = 0; i < 3; i++) {
-              rig.await(rig.queue.put("job", ItemOptions.DEFAULT.withPriority(priority)));
-            }
-          }
+    QueueRig.run(rig -> {
+      fill(rig, "q/ready");
+      for (int priority : List.of(Integer.MAX_VALUE, 70_000, 0, -70_000, Integer.MIN_VALUE)) {
+        for (int i = 0; i < 3; i++) {
+          rig.await(rig.queue.put("job", ItemOptions.DEFAULT.withPriority(priority)));
+        }
+      }
 
-          assertThat(rig.await(rig.queue.counts()).waiting()).isEqualTo(15);
-        });
+      assertThat(rig.await(rig.queue.counts()).waiting()).isEqualTo(15);
+    });
   }
 
   @Test
   void aConsumerThatHasToReadThemWarnsOnce() {
-    QueueRig.run(
-        rig -> {
-          try (CapturedLog log = new CapturedLog()) {
-            fill(rig, "q/ready");
-            for (int i = 0; i < 2; i++) {
-              rig.await(rig.queue.put("job"));
-              rig.await(rig.await(rig.queue.take()).ack());
-            }
+    QueueRig.run(rig -> {
+      try (CapturedLog log = new CapturedLog()) {
+        fill(rig, "q/ready");
+        for (int i = 0; i < 2; i++) {
+          rig.await(rig.queue.put("job"));
+          rig.await(rig.await(rig.queue.take()).ack());
+        }
 
-            assertThat(log.lines("of the queue q,"))
-                .singleElement()
-                .asString()
-                .contains("q/ready/body/");
-          }
-        });
+        assertThat(log.lines("of the queue q,"))
+            .singleElement()
+            .asString()
+            .contains("q/ready/body/");
+      }
+    });
   }
 
   /** Leaves items in every state. */

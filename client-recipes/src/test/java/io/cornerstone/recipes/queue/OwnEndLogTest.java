@@ -99,22 +99,21 @@ class OwnEndLogTest {
 
   private static List<String> linesOfWorker(QueueOptions options, Step firstDelivery) {
     try (CapturedLog log = new CapturedLog(Worker.class.getName())) {
-      Scene.run(
-          scene -> {
-            CoordinatedQueue<String> queue = scene.anna.coordinator.queue("q", Codec.UTF8, options);
-            queue.put("item");
-            queue.startWorker(
-                1,
-                item -> {
-                  scene.events.add("delivery");
-                  if (scene.events.size() == 1) {
-                    firstDelivery.run(scene, item);
-                  }
-                  return List.of();
-                });
-            scene.pass(5);
-            assertThat(scene.events).isNotEmpty();
-          });
+      Scene.run(scene -> {
+        CoordinatedQueue<String> queue = scene.anna.coordinator.queue("q", Codec.UTF8, options);
+        queue.put("item");
+        queue.startWorker(
+            1,
+            item -> {
+              scene.events.add("delivery");
+              if (scene.events.size() == 1) {
+                firstDelivery.run(scene, item);
+              }
+              return List.of();
+            });
+        scene.pass(5);
+        assertThat(scene.events).isNotEmpty();
+      });
       return log.lines("queue=q");
     }
   }

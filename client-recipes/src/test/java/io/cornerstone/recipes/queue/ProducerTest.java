@@ -18,25 +18,21 @@ class ProducerTest {
 
   @Test
   void aPutOnAClosedClientFails() {
-    QueueRig.run(
-        rig -> {
-          rig.client.close();
-          rig.settle();
+    QueueRig.run(rig -> {
+      rig.client.close();
+      rig.settle();
 
-          assertThat(rig.failureOf(rig.queue.put("job")))
-              .isInstanceOf(SessionExpiredException.class);
-        });
+      assertThat(rig.failureOf(rig.queue.put("job"))).isInstanceOf(SessionExpiredException.class);
+    });
   }
 
   @Test
   void aPutFailsIfNoSessionWillFollow() {
-    QueueRig.run(
-        rig -> {
-          rig.await(rig.sessions.closeAsync());
+    QueueRig.run(rig -> {
+      rig.await(rig.sessions.closeAsync());
 
-          assertThat(rig.failureOf(rig.queue.put("job")))
-              .isInstanceOf(SessionExpiredException.class);
-        });
+      assertThat(rig.failureOf(rig.queue.put("job"))).isInstanceOf(SessionExpiredException.class);
+    });
   }
 
   @Test
@@ -116,19 +112,18 @@ class ProducerTest {
 
   @Test
   void pendingPutsShareTransactionsAndKeepTheirOrder() {
-    QueueRig.run(
-        rig -> {
-          for (int count : List.of(80, 800)) {
-            long before = rig.commits();
-            List<CompletableFuture<String>> ids =
-                IntStream.range(0, count)
-                    .mapToObj(i -> rig.queue.submit("job", ItemOptions.DEFAULT))
-                    .toList();
+    QueueRig.run(rig -> {
+      for (int count : List.of(80, 800)) {
+        long before = rig.commits();
+        List<CompletableFuture<String>> ids =
+            IntStream.range(0, count)
+                .mapToObj(i -> rig.queue.submit("job", ItemOptions.DEFAULT))
+                .toList();
 
-            assertThat(ids.stream().map(rig::await).toList()).isSorted().doesNotHaveDuplicates();
-            assertThat(rig.commits() - before).isLessThanOrEqualTo(2 + count / 20);
-          }
-        });
+        assertThat(ids.stream().map(rig::await).toList()).isSorted().doesNotHaveDuplicates();
+        assertThat(rig.commits() - before).isLessThanOrEqualTo(2 + count / 20);
+      }
+    });
   }
 
   @Test
@@ -149,16 +144,15 @@ class ProducerTest {
             return bytes.utf8();
           }
         };
-    QueueRig.run(
-        rig -> {
-          WorkQueue<String> queue = new WorkQueue<>(rig.sessions, "q", faulty);
-          var unused = queue.put("before");
-          assertThatThrownBy(() -> queue.put("error")).isInstanceOf(LinkageError.class);
-          assertThatThrownBy(() -> queue.put("null")).hasMessageContaining("codec");
-          rig.await(queue.put("after"));
+    QueueRig.run(rig -> {
+      WorkQueue<String> queue = new WorkQueue<>(rig.sessions, "q", faulty);
+      var unused = queue.put("before");
+      assertThatThrownBy(() -> queue.put("error")).isInstanceOf(LinkageError.class);
+      assertThatThrownBy(() -> queue.put("null")).hasMessageContaining("codec");
+      rig.await(queue.put("after"));
 
-          assertThat(rig.drain()).containsExactly("before", "after");
-        });
+      assertThat(rig.drain()).containsExactly("before", "after");
+    });
   }
 
   @Test
@@ -184,70 +178,66 @@ class ProducerTest {
 
   @Test
   void foreignKeysAreNotCounted() {
-    QueueRig.run(
-        rig -> {
-          for (String part : List.of("dead/", "later/", "ready/", "taken/")) {
-            for (String name : List.of("", "manual", "test")) {
-              rig.await(rig.client.kv().put("q/" + part + name, "note"));
-            }
-          }
-          rig.await(rig.client.kv().put("q/taken/cafe", "note"));
-          rig.await(rig.queue.put("job"));
+    QueueRig.run(rig -> {
+      for (String part : List.of("dead/", "later/", "ready/", "taken/")) {
+        for (String name : List.of("", "manual", "test")) {
+          rig.await(rig.client.kv().put("q/" + part + name, "note"));
+        }
+      }
+      rig.await(rig.client.kv().put("q/taken/cafe", "note"));
+      rig.await(rig.queue.put("job"));
 
-          assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(1, 0, 0, 0));
-        });
+      assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(1, 0, 0, 0));
+    });
   }
 
   @Test
   void aPutRightAfterAnotherNeedsNoRead() {
-    QueueRig.run(
-        rig -> {
-          rig.await(rig.queue.put("first"));
-          long before = rig.commits();
+    QueueRig.run(rig -> {
+      rig.await(rig.queue.put("first"));
+      long before = rig.commits();
 
-          rig.await(rig.queue.put("second"));
+      rig.await(rig.queue.put("second"));
 
-          assertThat(rig.commits() - before).isEqualTo(1);
-        });
+      assertThat(rig.commits() - before).isEqualTo(1);
+    });
   }
 
   @Test
   void aPutWithoutAReadStaysBehindThoseOfOtherProducers() {
-    QueueRig.run(
-        rig -> {
-          WorkQueue<String> other = rig.other();
-          rig.await(other.put("0"));
-          rig.await(rig.queue.put("1"));
-          rig.await(other.put("2"));
-          rig.await(other.put("3"));
-          long before = rig.commits();
+    QueueRig.run(rig -> {
+      WorkQueue<String> other = rig.other();
+      rig.await(other.put("0"));
+      rig.await(rig.queue.put("1"));
+      rig.await(other.put("2"));
+      rig.await(other.put("3"));
+      long before = rig.commits();
 
-          rig.await(rig.queue.put("4"));
+      rig.await(rig.queue.put("4"));
 
-          assertThat(rig.commits() - before).as("a conflict and a write").isEqualTo(2);
-          assertThat(rig.drain()).containsExactly("0", "1", "2", "3", "4");
-        });
+      assertThat(rig.commits() - before).as("a conflict and a write").isEqualTo(2);
+      assertThat(rig.drain()).containsExactly("0", "1", "2", "3", "4");
+    });
   }
 
   @Test
   void aPutWithoutAReadIsStoredOnceWhateverIsLost() {
-    QueueRig.run(
-        rig -> {
-          WorkQueue<String> other = rig.other();
-          rig.await(rig.queue.put("0"));
-          rig.tapped.loseNextAnswer("commit", QueueRig.lost());
-          rig.await(rig.queue.put("1"));
-          rig.await(other.put("2"));
-          rig.tapped.loseNextAnswer("commit", QueueRig.lost()); // That of a conflict.
-          rig.await(rig.queue.put("3"));
-          CompletableFuture<Void> late = rig.tapped.delayNext("commit", QueueRig.lost());
-          rig.await(rig.queue.put("4"));
-          assertThat(rig.drain()).containsExactly("0", "1", "2", "3", "4");
+    QueueRig.run(rig -> {
+      WorkQueue<String> other = rig.other();
+      rig.await(rig.queue.put("0"));
+      rig.tapped.loseNextAnswer("commit", QueueRig.lost());
+      rig.await(rig.queue.put("1"));
+      rig.await(other.put("2"));
+      rig.tapped.loseNextAnswer("commit", QueueRig.lost()); // That of a conflict.
+      rig.await(rig.queue.put("3"));
+      CompletableFuture<Void> late = rig.tapped.delayNext("commit", QueueRig.lost());
+      rig.await(rig.queue.put("4"));
+      assertThat(rig.drain()).containsExactly("0", "1", "2", "3", "4");
 
-          late.complete(null);
-          rig.settle();
+      late.complete(null);
+      rig.settle();
 
-          assertThat(rig.drain()).isEmpty();
-        });
+      assertThat(rig.drain()).isEmpty();
+    });
   }
 }

@@ -122,8 +122,7 @@ final class QueueHistory {
         lowerBounds.put(event.payload(), last);
       }
     }
-    lowerBounds.forEach(
-        (payload, bound) ->
-            assertThat(firstTokens.get(payload)).as(payload).isGreaterThanOrEqualTo(bound));
+    lowerBounds.forEach((payload, bound) ->
+        assertThat(firstTokens.get(payload)).as(payload).isGreaterThanOrEqualTo(bound));
   }
 }

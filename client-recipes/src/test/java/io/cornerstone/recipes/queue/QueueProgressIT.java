@@ -123,32 +123,31 @@ class QueueProgressIT {
 
   @Test
   void aWorkerGoesOnAfterItsExecutorHasRejectedAHandler() {
-    QueueRig.run(
-        rig -> {
-          List<Integer> handled = new ArrayList<>();
-          AtomicBoolean isFirst = new AtomicBoolean(true);
-          Executor full =
-              task -> {
-                if (isFirst.getAndSet(false)) {
-                  throw new RejectedExecutionException("an executor of the test that is full");
-                }
-                rig.client.callbackExecutor().execute(task);
-              };
-          Worker<String> worker =
-              Worker.start(
-                  rig.queue,
-                  1,
-                  full,
-                  item -> {
-                    handled.add(item.deliveries());
-                    return List.of();
-                  });
+    QueueRig.run(rig -> {
+      List<Integer> handled = new ArrayList<>();
+      AtomicBoolean isFirst = new AtomicBoolean(true);
+      Executor full =
+          task -> {
+            if (isFirst.getAndSet(false)) {
+              throw new RejectedExecutionException("an executor of the test that is full");
+            }
+            rig.client.callbackExecutor().execute(task);
+          };
+      Worker<String> worker =
+          Worker.start(
+              rig.queue,
+              1,
+              full,
+              item -> {
+                handled.add(item.deliveries());
+                return List.of();
+              });
 
-          rig.await(rig.queue.put("a"));
-          rig.settle();
+      rig.await(rig.queue.put("a"));
+      rig.settle();
 
-          assertThat(handled).containsExactly(2);
-          rig.await(worker.closeAsync());
-        });
+      assertThat(handled).containsExactly(2);
+      rig.await(worker.closeAsync());
+    });
   }
 }

@@ -41,85 +41,78 @@ class QueueRefusalTest {
 
   @Test
   void anItemIsGivenBackWhileTheClusterIsFull() {
-    run(
-        rig -> {
-          Delivery<String> item = rig.putAndTake();
-          long member = rig.world.await(rig.client.kv().get("any")).header().memberId();
-          Alarm full = new Alarm(member, Alarm.Kind.NO_SPACE);
-          rig.world.await(rig.client.maintenance().raise(full));
-          var unused = item.nack(Duration.ofSeconds(1));
-          rig.world.advance(Duration.ofSeconds(2));
-          rig.world.await(rig.client.maintenance().disarm(full));
+    run(rig -> {
+      Delivery<String> item = rig.putAndTake();
+      long member = rig.world.await(rig.client.kv().get("any")).header().memberId();
+      Alarm full = new Alarm(member, Alarm.Kind.NO_SPACE);
+      rig.world.await(rig.client.maintenance().raise(full));
+      var unused = item.nack(Duration.ofSeconds(1));
+      rig.world.advance(Duration.ofSeconds(2));
+      rig.world.await(rig.client.maintenance().disarm(full));
 
-          assertThat(rig.world.await(rig.queue.tryTake())).isPresent();
-        });
+      assertThat(rig.world.await(rig.queue.tryTake())).isPresent();
+    });
   }
 
   @Test
   void aTryEndsBehindATakenItemAndSeveralForeignKeys() {
-    run(
-        rig -> {
-          var unused = rig.putAndTake();
-          List.of("x1", "x2", "x3")
-              .forEach(key -> rig.world.await(rig.client.kv().put("q/ready/" + key, "note")));
+    run(rig -> {
+      var unused = rig.putAndTake();
+      List.of("x1", "x2", "x3")
+          .forEach(key -> rig.world.await(rig.client.kv().put("q/ready/" + key, "note")));
 
-          assertThat(rig.world.await(rig.queue.tryTake())).isEmpty();
-        });
+      assertThat(rig.world.await(rig.queue.tryTake())).isEmpty();
+    });
   }
 
   @Test
   void aTryEndsBehindManyCallersThatWait() {
-    run(
-        rig -> {
-          for (int i = 0; i < 40; i++) {
-            var unused = rig.queue.take();
-          }
+    run(rig -> {
+      for (int i = 0; i < 40; i++) {
+        var unused = rig.queue.take();
+      }
 
-          assertThat(rig.world.await(rig.queue.tryTake())).isEmpty();
-        });
+      assertThat(rig.world.await(rig.queue.tryTake())).isEmpty();
+    });
   }
 
   @Test
   void aTakeFailsWhenNoSessionWillFollow() {
-    run(
-        rig -> {
-          rig.world.await(rig.sessions.closeAsync());
-          CompletableFuture<Delivery<String>> taken = rig.queue.take();
-          rig.world.advance(Duration.ofSeconds(5));
+    run(rig -> {
+      rig.world.await(rig.sessions.closeAsync());
+      CompletableFuture<Delivery<String>> taken = rig.queue.take();
+      rig.world.advance(Duration.ofSeconds(5));
 
-          assertThat(taken).isCompletedExceptionally();
-        });
+      assertThat(taken).isCompletedExceptionally();
+    });
   }
 
   @Test
   void aRepeatedAckFindsOutThatTheFirstWasApplied() {
-    QueueRig.run(
-        rig -> {
-          rig.await(rig.queue.put("job"));
-          Delivery<String> item = rig.await(rig.queue.take());
-          rig.settle();
-          rig.tapped.loseNextAnswer(
-              "commit",
-              new IndeterminateException(
-                  StatusCode.RESOURCE_EXHAUSTED, EtcdError.NO_SPACE, "full"));
-          assertThat(rig.failureOf(item.ack())).isInstanceOf(IndeterminateException.class);
+    QueueRig.run(rig -> {
+      rig.await(rig.queue.put("job"));
+      Delivery<String> item = rig.await(rig.queue.take());
+      rig.settle();
+      rig.tapped.loseNextAnswer(
+          "commit",
+          new IndeterminateException(StatusCode.RESOURCE_EXHAUSTED, EtcdError.NO_SPACE, "full"));
+      assertThat(rig.failureOf(item.ack())).isInstanceOf(IndeterminateException.class);
 
-          CompletableFuture<Void> repeated = item.ack();
-          rig.settle();
-          assertThat(repeated).isCompleted();
-        });
+      CompletableFuture<Void> repeated = item.ack();
+      rig.settle();
+      assertThat(repeated).isCompleted();
+    });
   }
 
   @Test
   void anAckWithABadArgumentLeavesTheDeliveryUsable() {
-    run(
-        rig -> {
-          Delivery<String> item = rig.putAndTake();
-          assertThatNullPointerException().isThrownBy(() -> item.ack(Arrays.asList(new Op[1])));
-          CompletableFuture<Void> acked = item.ack();
-          rig.world.advance(Duration.ofSeconds(1));
+    run(rig -> {
+      Delivery<String> item = rig.putAndTake();
+      assertThatNullPointerException().isThrownBy(() -> item.ack(Arrays.asList(new Op[1])));
+      CompletableFuture<Void> acked = item.ack();
+      rig.world.advance(Duration.ofSeconds(1));
 
-          assertThat(acked).isCompleted();
-        });
+      assertThat(acked).isCompleted();
+    });
   }
 }

@@ -51,11 +51,10 @@ class RejectedHandlerSimulationTest {
       free--;
       environment
           .threads("pool")
-          .execute(
-              () -> {
-                task.run();
-                environment.after(returnTime, () -> free++);
-              });
+          .execute(() -> {
+            task.run();
+            environment.after(returnTime, () -> free++);
+          });
     }
 
     Worker<String> startWorker(int concurrency, int items) {

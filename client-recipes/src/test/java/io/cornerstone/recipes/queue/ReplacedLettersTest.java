@@ -47,37 +47,35 @@ class ReplacedLettersTest {
 
   @Test
   void theNewItemHasTheKeyAndNothingElseOfTheLetter() {
-    QueueRig.run(
-        rig -> {
-          DeadLetter<String> letter = bury(rig);
+    QueueRig.run(rig -> {
+      DeadLetter<String> letter = bury(rig);
 
-          String id = rig.await(rig.queue.submit("corrected", KEYED));
+      String id = rig.await(rig.queue.submit("corrected", KEYED));
 
-          assertThat(id).isNotEqualTo(letter.itemId());
-          assertThat(rig.itemKeys()).hasSize(3).noneMatch(key -> key.endsWith(letter.itemId()));
-          rig.await(rig.queue.deadLetters().replay(letter));
-          rig.await(rig.queue.deadLetters().delete(letter));
-          assertThat(rig.await(rig.queue.submit("duplicate", KEYED))).isEqualTo(id);
-          Delivery<String> item = rig.await(rig.queue.take());
-          assertThat(item.payload()).isEqualTo("corrected");
-          assertThat(item.deliveries()).isOne();
-          rig.await(item.ack());
-          assertOnlyItems(rig);
-        });
+      assertThat(id).isNotEqualTo(letter.itemId());
+      assertThat(rig.itemKeys()).hasSize(3).noneMatch(key -> key.endsWith(letter.itemId()));
+      rig.await(rig.queue.deadLetters().replay(letter));
+      rig.await(rig.queue.deadLetters().delete(letter));
+      assertThat(rig.await(rig.queue.submit("duplicate", KEYED))).isEqualTo(id);
+      Delivery<String> item = rig.await(rig.queue.take());
+      assertThat(item.payload()).isEqualTo("corrected");
+      assertThat(item.deliveries()).isOne();
+      rig.await(item.ack());
+      assertOnlyItems(rig);
+    });
   }
 
   @Test
   void aDelayedItemReplacesItAtOnce() {
-    QueueRig.run(
-        rig -> {
-          bury(rig, KEYED);
+    QueueRig.run(rig -> {
+      bury(rig, KEYED);
 
-          rig.await(rig.queue.put("corrected", KEYED.withDelay(Duration.ofSeconds(30))));
+      rig.await(rig.queue.put("corrected", KEYED.withDelay(Duration.ofSeconds(30))));
 
-          assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(0, 0, 1, 0));
-          rig.world.advance(Duration.ofSeconds(35));
-          assertOnlyItems(rig, "corrected");
-        });
+      assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(0, 0, 1, 0));
+      rig.world.advance(Duration.ofSeconds(35));
+      assertOnlyItems(rig, "corrected");
+    });
   }
 
   @Test
@@ -104,112 +102,106 @@ class ReplacedLettersTest {
 
   @Test
   void aPutThatIsRefusedLeavesTheLetter() {
-    QueueRig.run(
-        rig -> {
-          bury(rig, KEYED);
+    QueueRig.run(rig -> {
+      bury(rig, KEYED);
 
-          assertThat(rig.failureOf(rig.queue.put("x".repeat(1_700_000), KEYED)))
-              .isInstanceOf(EtcdException.class);
+      assertThat(rig.failureOf(rig.queue.put("x".repeat(1_700_000), KEYED)))
+          .isInstanceOf(EtcdException.class);
 
-          assertThat(rig.await(rig.queue.deadLetters().replayFirst(1))).isOne();
-          assertOnlyItems(rig, "bad");
-        });
+      assertThat(rig.await(rig.queue.deadLetters().replayFirst(1))).isOne();
+      assertOnlyItems(rig, "bad");
+    });
   }
 
   @Test
   void aLetterThatIsReplayedMeanwhileMakesThePutADuplicate() {
-    QueueRig.run(
-        rig -> {
-          DeadLetter<String> letter = bury(rig);
-          CompletableFuture<Void> write = holdWrite(rig);
-          CompletableFuture<String> id = rig.queue.submit("corrected", KEYED);
-          rig.settle();
-          assertThat(id).isNotDone();
+    QueueRig.run(rig -> {
+      DeadLetter<String> letter = bury(rig);
+      CompletableFuture<Void> write = holdWrite(rig);
+      CompletableFuture<String> id = rig.queue.submit("corrected", KEYED);
+      rig.settle();
+      assertThat(id).isNotDone();
 
-          rig.await(rig.other().deadLetters().replay(letter));
-          write.complete(null);
+      rig.await(rig.other().deadLetters().replay(letter));
+      write.complete(null);
 
-          assertThat(rig.await(id)).isEqualTo(letter.itemId());
-          assertOnlyItems(rig, "bad");
-        });
+      assertThat(rig.await(id)).isEqualTo(letter.itemId());
+      assertOnlyItems(rig, "bad");
+    });
   }
 
   @Test
   void aLetterThatIsDeletedMeanwhileLetsThePutThrough() {
-    QueueRig.run(
-        rig -> {
-          DeadLetter<String> letter = bury(rig);
-          CompletableFuture<Void> write = holdWrite(rig);
-          CompletableFuture<Void> put = rig.queue.put("corrected", KEYED);
-          rig.settle();
+    QueueRig.run(rig -> {
+      DeadLetter<String> letter = bury(rig);
+      CompletableFuture<Void> write = holdWrite(rig);
+      CompletableFuture<Void> put = rig.queue.put("corrected", KEYED);
+      rig.settle();
 
-          rig.await(rig.other().deadLetters().delete(letter));
-          write.complete(null);
+      rig.await(rig.other().deadLetters().delete(letter));
+      write.complete(null);
 
-          rig.await(put);
-          assertOnlyItems(rig, "corrected");
-        });
+      rig.await(put);
+      assertOnlyItems(rig, "corrected");
+    });
   }
 
   @Test
   void onlyOneOfTwoProducersReplacesIt() {
-    QueueRig.run(
-        rig -> {
-          bury(rig, KEYED);
-          CompletableFuture<Void> write = holdWrite(rig);
-          CompletableFuture<String> loser = rig.queue.submit("loser", KEYED);
-          rig.settle();
+    QueueRig.run(rig -> {
+      bury(rig, KEYED);
+      CompletableFuture<Void> write = holdWrite(rig);
+      CompletableFuture<String> loser = rig.queue.submit("loser", KEYED);
+      rig.settle();
 
-          String id = rig.await(rig.other().submit("winner", KEYED));
-          write.complete(null);
+      String id = rig.await(rig.other().submit("winner", KEYED));
+      write.complete(null);
 
-          assertThat(rig.await(loser)).isEqualTo(id);
-          assertOnlyItems(rig, "winner");
-        });
+      assertThat(rig.await(loser)).isEqualTo(id);
+      assertOnlyItems(rig, "winner");
+    });
   }
 
   @Test
   void aRepeatedRequestDoesNotReplaceTheLetterOfItsOwnItem() {
-    QueueRig.run(
-        rig -> {
-          bury(rig, KEYED);
-          passReads(rig);
-          rig.tapped.loseNextAnswer("commit", QueueRig.lost());
-          CompletableFuture<Void> repeat = rig.tapped.holdNext("commit");
-          CompletableFuture<String> id = rig.queue.submit("still bad", KEYED);
-          rig.settle();
-          Delivery<String> item = rig.await(rig.other().tryTake()).orElseThrow();
-          rig.await(item.fail(new PermanentFailureException("wrong again")));
+    QueueRig.run(rig -> {
+      bury(rig, KEYED);
+      passReads(rig);
+      rig.tapped.loseNextAnswer("commit", QueueRig.lost());
+      CompletableFuture<Void> repeat = rig.tapped.holdNext("commit");
+      CompletableFuture<String> id = rig.queue.submit("still bad", KEYED);
+      rig.settle();
+      Delivery<String> item = rig.await(rig.other().tryTake()).orElseThrow();
+      rig.await(item.fail(new PermanentFailureException("wrong again")));
 
-          repeat.complete(null);
+      repeat.complete(null);
 
-          assertThat(rig.await(id)).isEqualTo(item.itemId());
-          assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(0, 0, 0, 1));
-        });
+      assertThat(rig.await(id)).isEqualTo(item.itemId());
+      assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(0, 0, 0, 1));
+    });
   }
 
   /** Each of the two reads and the write would be sent again if the cluster refused a batch. */
   @Test
   void batchesOfReplacementsFitIntoTransactionsAndKeepTheirOrder() {
-    QueueRig.run(
-        rig -> {
-          List<Integer> orders = IntStream.range(0, 60).boxed().toList();
-          orders.forEach(order -> bury(rig, keyed(order)));
-          CompletableFuture<Void> firstRead = rig.tapped.holdNext("commit");
-          long before = rig.commits();
+    QueueRig.run(rig -> {
+      List<Integer> orders = IntStream.range(0, 60).boxed().toList();
+      orders.forEach(order -> bury(rig, keyed(order)));
+      CompletableFuture<Void> firstRead = rig.tapped.holdNext("commit");
+      long before = rig.commits();
 
-          CompletableFuture<Void> first = rig.queue.put("first", keyed(-1));
-          List<CompletableFuture<Void>> puts =
-              orders.stream().map(order -> rig.queue.put("" + order, keyed(order))).toList();
-          rig.settle();
-          firstRead.complete(null);
-          rig.await(first);
-          puts.forEach(rig::await);
+      CompletableFuture<Void> first = rig.queue.put("first", keyed(-1));
+      List<CompletableFuture<Void>> puts =
+          orders.stream().map(order -> rig.queue.put("" + order, keyed(order))).toList();
+      rig.settle();
+      firstRead.complete(null);
+      rig.await(first);
+      puts.forEach(rig::await);
 
-          assertThat(rig.commits() - before).as("the first put, and three batches").isEqualTo(11);
-          assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(61, 0, 0, 0));
-          assertThat(rig.drain().subList(1, 61)).map(Integer::valueOf).isEqualTo(orders);
-          assertThat(rig.itemKeys()).isEmpty();
-        });
+      assertThat(rig.commits() - before).as("the first put, and three batches").isEqualTo(11);
+      assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(61, 0, 0, 0));
+      assertThat(rig.drain().subList(1, 61)).map(Integer::valueOf).isEqualTo(orders);
+      assertThat(rig.itemKeys()).isEmpty();
+    });
   }
 }

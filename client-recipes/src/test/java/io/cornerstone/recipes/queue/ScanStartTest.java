@@ -36,11 +36,10 @@ class ScanStartTest {
   }
 
   private static void withFloor(Consumer<QueueRig> test) {
-    QueueRig.run(
-        rig -> {
-          raiseFloor(rig);
-          test.accept(rig);
-        });
+    QueueRig.run(rig -> {
+      raiseFloor(rig);
+      test.accept(rig);
+    });
   }
 
   private static String takeAndAck(QueueRig rig) {
@@ -60,12 +59,11 @@ class ScanStartTest {
 
   @Test
   void anUrgentItemIsTakenFirst() {
-    withFloor(
-        rig -> {
-          rig.await(rig.other().put("urgent", ItemOptions.DEFAULT.withPriority(1)));
+    withFloor(rig -> {
+      rig.await(rig.other().put("urgent", ItemOptions.DEFAULT.withPriority(1)));
 
-          assertThat(takeAndAck(rig)).isEqualTo("urgent");
-        });
+      assertThat(takeAndAck(rig)).isEqualTo("urgent");
+    });
   }
 
   @Test
@@ -115,110 +113,103 @@ class ScanStartTest {
 
   @Test
   void aDelayedItemKeepsItsPosition() {
-    QueueRig.run(
-        rig -> {
-          rig.await(rig.queue.put("late", ItemOptions.DEFAULT.withDelay(Duration.ofSeconds(5))));
-          raiseFloor(rig);
-          rig.settle();
-          rig.settle();
+    QueueRig.run(rig -> {
+      rig.await(rig.queue.put("late", ItemOptions.DEFAULT.withDelay(Duration.ofSeconds(5))));
+      raiseFloor(rig);
+      rig.settle();
+      rig.settle();
 
-          assertThat(takeAndAck(rig)).isEqualTo("late");
-        });
+      assertThat(takeAndAck(rig)).isEqualTo("late");
+    });
   }
 
   @Test
   void theFloorStaysBelowAnItemInProgress() {
-    QueueRig.run(
-        rig -> {
-          rig.await(rig.queue.put("slow"));
-          Delivery<String> slow = rig.await(rig.other().take());
-          Stream.generate(() -> rig.queue.put("old")).limit(129).toList().forEach(rig::await);
-          for (int i = 0; i < 4; i++) {
-            rig.await(rig.queue.ackAll(rig.await(rig.queue.takeBatch(32))));
-          }
+    QueueRig.run(rig -> {
+      rig.await(rig.queue.put("slow"));
+      Delivery<String> slow = rig.await(rig.other().take());
+      Stream.generate(() -> rig.queue.put("old")).limit(129).toList().forEach(rig::await);
+      for (int i = 0; i < 4; i++) {
+        rig.await(rig.queue.ackAll(rig.await(rig.queue.takeBatch(32))));
+      }
 
-          rig.await(slow.nack());
+      rig.await(slow.nack());
 
-          assertThat(takeAndAck(rig)).isEqualTo("slow");
-        });
+      assertThat(takeAndAck(rig)).isEqualTo("slow");
+    });
   }
 
   @Test
   void aTryFindsAnItemBelowTheFloor() {
-    withFloor(
-        rig -> {
-          putBelowTheFloor(rig);
+    withFloor(rig -> {
+      putBelowTheFloor(rig);
 
-          assertThat(rig.drain()).containsExactlyInAnyOrder("above", "below");
-        });
+      assertThat(rig.drain()).containsExactlyInAnyOrder("above", "below");
+    });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void aWaitingConsumerFindsAnItemBelowTheFloor(boolean isPutFirst) {
-    withFloor(
-        rig -> {
-          takeAndAck(rig);
-          if (isPutFirst) {
-            putBelowTheFloor(rig);
-          }
-          CompletableFuture<Delivery<String>> taking = rig.queue.take();
-          if (!isPutFirst) {
-            rig.settle();
-            putBelowTheFloor(rig);
-          }
+    withFloor(rig -> {
+      takeAndAck(rig);
+      if (isPutFirst) {
+        putBelowTheFloor(rig);
+      }
+      CompletableFuture<Delivery<String>> taking = rig.queue.take();
+      if (!isPutFirst) {
+        rig.settle();
+        putBelowTheFloor(rig);
+      }
 
-          rig.settle();
+      rig.settle();
 
-          assertThat(taking).isCompletedWithValueMatching(item -> item.payload().equals("below"));
-        });
+      assertThat(taking).isCompletedWithValueMatching(item -> item.payload().equals("below"));
+    });
   }
 
   @Test
   void anIdleConsumerStopsSweeping() {
-    withFloor(
-        rig -> {
-          takeAndAck(rig);
-          CompletableFuture<Delivery<String>> taking = rig.queue.take();
-          rig.settle();
-          long before = rig.commits();
+    withFloor(rig -> {
+      takeAndAck(rig);
+      CompletableFuture<Delivery<String>> taking = rig.queue.take();
+      rig.settle();
+      long before = rig.commits();
 
-          rig.settle();
-          rig.settle();
+      rig.settle();
+      rig.settle();
 
-          assertThat(rig.commits()).isEqualTo(before);
-          assertThat(taking).isNotDone();
-        });
+      assertThat(rig.commits()).isEqualTo(before);
+      assertThat(taking).isNotDone();
+    });
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "zzz", "q/ready/zzz"})
   void aForeignValueHidesNothing(String value) {
-    withFloor(
-        rig -> {
-          rig.await(rig.client.kv().put(LAYOUT.floor(), Bytes.of(value)));
+    withFloor(rig -> {
+      rig.await(rig.client.kv().put(LAYOUT.floor(), Bytes.of(value)));
 
-          assertThat(rig.drain()).containsExactly("above");
-        });
+      assertThat(rig.drain()).containsExactly("above");
+    });
   }
 
   @Test
   void theFloorFollowsABacklogOfUrgentItems() {
-    QueueRig.run(
-        rig -> {
-          rig.await(rig.queue.put("usual"));
-          takeAndAck(rig);
-          ItemOptions urgent = ItemOptions.DEFAULT.withPriority(1);
-          Stream.generate(() -> rig.queue.put("urgent", urgent))
-              .limit(200)
-              .toList()
-              .forEach(rig::await);
+    QueueRig.run(rig -> {
+      rig.await(rig.queue.put("usual"));
+      takeAndAck(rig);
+      ItemOptions urgent = ItemOptions.DEFAULT.withPriority(1);
+      Stream.generate(() -> rig.queue.put("urgent", urgent))
+          .limit(200)
+          .toList()
+          .forEach(rig::await);
 
-          for (int i = 0; i < 4; i++) {
-            rig.await(rig.queue.ackAll(rig.await(rig.queue.takeBatch(32))));
-          }
+      for (int i = 0; i < 4; i++) {
+        rig.await(rig.queue.ackAll(rig.await(rig.queue.takeBatch(32))));
+      }
 
-          assertThat(rig.await(rig.client.kv().get(LAYOUT.floor())).kvs()).hasSize(1);
-        });
+      assertThat(rig.await(rig.client.kv().get(LAYOUT.floor())).kvs()).hasSize(1);
+    });
   }
 }

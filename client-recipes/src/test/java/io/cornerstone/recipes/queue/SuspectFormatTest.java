@@ -40,16 +40,15 @@ class SuspectFormatTest {
     StuckRun stuck = new StuckRun(ID, "shop-1", Instant.parse("2030-01-01T12:00:00Z"), 2);
     assertThat(keys).containsEntry(new QueueKeys("q").stuck(ID, 9).utf8(), stuck.encode().utf8());
     assertThat(StuckRun.decode(stuck.encode())).contains(stuck);
-    QueueRig.run(
-        rig -> {
-          keys.forEach((key, value) -> rig.await(rig.client.kv().put("" + key, "" + value)));
-          assertThat(rig.await(rig.client.kv().get(KeyRange.prefix("q/"))).kvs())
-              .hasSize(3)
-              .allMatch(QueueKeys::isOfAnyQueue);
+    QueueRig.run(rig -> {
+      keys.forEach((key, value) -> rig.await(rig.client.kv().put("" + key, "" + value)));
+      assertThat(rig.await(rig.client.kv().get(KeyRange.prefix("q/"))).kvs())
+          .hasSize(3)
+          .allMatch(QueueKeys::isOfAnyQueue);
 
-          TakenItem<String> item = (TakenItem<String>) rig.await(rig.queue.take());
-          assertThat(item.deliveries()).isEqualTo(5);
-          assertThat(item.countBefore().isSuspect(delivery -> false)).isTrue();
-        });
+      TakenItem<String> item = (TakenItem<String>) rig.await(rig.queue.take());
+      assertThat(item.deliveries()).isEqualTo(5);
+      assertThat(item.countBefore().isSuspect(delivery -> false)).isTrue();
+    });
   }
 }

@@ -45,17 +45,16 @@ class TracedItemsTest {
   void aTraceLeavesTheOtherHintsReadable() {
     ItemOptions options =
         ItemOptions.DEFAULT.withDelay(Duration.ofHours(1)).withDeduplicationKey("key");
-    QueueRig.run(
-        rig -> {
-          String id = rig.await(traced(rig, () -> SPAN).submit("job", options));
+    QueueRig.run(rig -> {
+      String id = rig.await(traced(rig, () -> SPAN).submit("job", options));
 
-          assertThat(ItemIds.traceParent(id)).map(TraceParent::toString).contains(SPAN);
-          assertThat(ItemIds.putTime(id)).isPresent();
-          assertThat(ItemIds.firstDueMillis(id)).isPositive();
-          assertThat(rig.await(rig.queue.submit("copy", options))).isEqualTo(id);
-          assertThat(rig.await(rig.queue.cancel(id))).isTrue();
-          assertThat(rig.itemKeys()).isEmpty();
-        });
+      assertThat(ItemIds.traceParent(id)).map(TraceParent::toString).contains(SPAN);
+      assertThat(ItemIds.putTime(id)).isPresent();
+      assertThat(ItemIds.firstDueMillis(id)).isPositive();
+      assertThat(rig.await(rig.queue.submit("copy", options))).isEqualTo(id);
+      assertThat(rig.await(rig.queue.cancel(id))).isTrue();
+      assertThat(rig.itemKeys()).isEmpty();
+    });
   }
 
   @Test
@@ -64,20 +63,18 @@ class TracedItemsTest {
         () -> {
           throw new IllegalStateException("no tracer");
         };
-    QueueRig.run(
-        rig -> {
-          for (WorkQueue<String> queue :
-              List.of(
-                  rig.queue,
-                  traced(rig, broken),
-                  traced(rig, () -> SPAN + "/x"),
-                  traced(rig, () -> "00-" + "0".repeat(32) + "-" + "0".repeat(16) + "-00"))) {
-            assertThat(rig.await(queue.submit("job", ItemOptions.DEFAULT)))
-                .matches(".*-p[0-9a-f]+");
-          }
-          assertThat(rig.itemKeys()).hasSize(8);
-          assertThat(rig.drain()).hasSize(4);
-        });
+    QueueRig.run(rig -> {
+      for (WorkQueue<String> queue :
+          List.of(
+              rig.queue,
+              traced(rig, broken),
+              traced(rig, () -> SPAN + "/x"),
+              traced(rig, () -> "00-" + "0".repeat(32) + "-" + "0".repeat(16) + "-00"))) {
+        assertThat(rig.await(queue.submit("job", ItemOptions.DEFAULT))).matches(".*-p[0-9a-f]+");
+      }
+      assertThat(rig.itemKeys()).hasSize(8);
+      assertThat(rig.drain()).hasSize(4);
+    });
   }
 
   @Test
@@ -86,18 +83,17 @@ class TracedItemsTest {
     try (InputStream in = getClass().getResourceAsStream("traced-items-0.4.0.properties")) {
       keys.load(in);
     }
-    QueueRig.run(
-        rig -> {
-          keys.forEach((key, value) -> rig.await(rig.client.kv().put("" + key, "" + value)));
-          List<String> seen = new ArrayList<>();
-          for (int i = 0; i < 3; i++) {
-            Delivery<String> item = rig.await(rig.queue.take());
-            seen.add(ItemIds.traceParent(item.itemId()).map(TraceParent::toString).orElse("none"));
-            rig.await(item.ack());
-          }
+    QueueRig.run(rig -> {
+      keys.forEach((key, value) -> rig.await(rig.client.kv().put("" + key, "" + value)));
+      List<String> seen = new ArrayList<>();
+      for (int i = 0; i < 3; i++) {
+        Delivery<String> item = rig.await(rig.queue.take());
+        seen.add(ItemIds.traceParent(item.itemId()).map(TraceParent::toString).orElse("none"));
+        rig.await(item.ack());
+      }
 
-          assertThat(seen).containsExactly(SPAN, SPAN.replaceAll("01$", "00"), "none");
-          assertThat(rig.itemKeys()).isEmpty();
-        });
+      assertThat(seen).containsExactly(SPAN, SPAN.replaceAll("01$", "00"), "none");
+      assertThat(rig.itemKeys()).isEmpty();
+    });
   }
 }

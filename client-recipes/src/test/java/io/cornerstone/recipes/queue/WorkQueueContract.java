@@ -65,10 +65,9 @@ abstract class WorkQueueContract {
   void close() throws Exception {
     get(client.kv().delete(KeyRange.prefix("results/")));
     queues.forEach(WorkQueue::close);
-    await(
-        () ->
-            client.kv().get(KeyRange.prefix("jobs/")).join().kvs().stream()
-                .allMatch(kv -> kv.key().utf8().matches("jobs/(gate|floor)")));
+    await(() ->
+        client.kv().get(KeyRange.prefix("jobs/")).join().kvs().stream()
+            .allMatch(kv -> kv.key().utf8().matches("jobs/(gate|floor)")));
     await(() -> client.diagnose().join().watchers().running() == 0);
     get(client.kv().delete(KeyRange.prefix("jobs/")));
     here.close();

@@ -166,10 +166,9 @@ class WorkQueueSoakIT {
         victim
             .sessions()
             .current()
-            .ifPresent(
-                session -> {
-                  var unused = session.client().leases().revoke(session.leaseId());
-                });
+            .ifPresent(session -> {
+              var unused = session.client().leases().revoke(session.leaseId());
+            });
       } else {
         victim.proxy().cut();
       }

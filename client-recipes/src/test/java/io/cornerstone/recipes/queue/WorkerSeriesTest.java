@@ -36,12 +36,11 @@ class WorkerSeriesTest {
 
   /** Each seed begins with a new series. */
   private void run(Consumer<QueueRig> test) {
-    QueueRig.run(
-        rig -> {
-          series = new WorkerSeries(CONCURRENCY);
-          calls.clear();
-          test.accept(rig);
-        });
+    QueueRig.run(rig -> {
+      series = new WorkerSeries(CONCURRENCY);
+      calls.clear();
+      test.accept(rig);
+    });
   }
 
   private Worker<String> start(QueueRig rig) {
@@ -58,45 +57,43 @@ class WorkerSeriesTest {
 
   @Test
   void aNewWorkerGetsEachLaneWhenAnEarlierWorkerHasLeftIt() {
-    run(
-        rig -> {
-          put(rig, 1);
-          CompletableFuture<Void> firstEnd = start(rig).closeAsync();
-          put(rig, 5);
+    run(rig -> {
+      put(rig, 1);
+      CompletableFuture<Void> firstEnd = start(rig).closeAsync();
+      put(rig, 5);
 
-          start(rig);
-          assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(4, 2, 0, 0));
+      start(rig);
+      assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(4, 2, 0, 0));
 
-          calls.remove().run();
-          rig.settle();
-          assertThat(firstEnd).isCompleted();
-          assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(3, 2, 0, 0));
-          assertThat(calls).hasSize(CONCURRENCY);
-        });
+      calls.remove().run();
+      rig.settle();
+      assertThat(firstEnd).isCompleted();
+      assertThat(rig.await(rig.queue.counts())).isEqualTo(new QueueCounts(3, 2, 0, 0));
+      assertThat(calls).hasSize(CONCURRENCY);
+    });
   }
 
   @Test
   void workersThatOnlyWaitedEndAtOnceAndLeaveNothingBehind() {
-    run(
-        rig -> {
-          put(rig, 9);
-          start(rig).closeAsync();
-          for (int i = 0; i < 5; i++) {
-            rig.await(start(rig).closeAsync());
-          }
-          rig.settle();
-          assertThat(series.unfinished()).hasSize(1);
-          assertThat(calls).hasSize(CONCURRENCY);
+    run(rig -> {
+      put(rig, 9);
+      start(rig).closeAsync();
+      for (int i = 0; i < 5; i++) {
+        rig.await(start(rig).closeAsync());
+      }
+      rig.settle();
+      assertThat(series.unfinished()).hasSize(1);
+      assertThat(calls).hasSize(CONCURRENCY);
 
-          calls.remove().run();
-          calls.remove().run();
-          rig.settle();
-          assertThat(series.unfinished()).isEmpty();
-          assertThat(calls).isEmpty();
+      calls.remove().run();
+      calls.remove().run();
+      rig.settle();
+      assertThat(series.unfinished()).isEmpty();
+      assertThat(calls).isEmpty();
 
-          start(rig);
-          assertThat(calls).hasSize(CONCURRENCY);
-        });
+      start(rig);
+      assertThat(calls).hasSize(CONCURRENCY);
+    });
   }
 
   /** A handler that never returns. */
@@ -118,38 +115,36 @@ class WorkerSeriesTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, CONCURRENCY})
   void oneWarningComesIfAllHandlersHangWhicheverWorkerHasThem(int ofEarlierWorker) {
-    run(
-        rig -> {
-          try (CapturedLog log = new CapturedLog()) {
-            put(rig, ofEarlierWorker);
-            startHanging(rig).closeAsync();
-            startHanging(rig);
-            put(rig, CONCURRENCY - ofEarlierWorker + 3);
+    run(rig -> {
+      try (CapturedLog log = new CapturedLog()) {
+        put(rig, ofEarlierWorker);
+        startHanging(rig).closeAsync();
+        startHanging(rig);
+        put(rig, CONCURRENCY - ofEarlierWorker + 3);
 
-            rig.world.advance(Duration.ofMinutes(5));
+        rig.world.advance(Duration.ofMinutes(5));
 
-            assertThat(log.lines("may hang")).singleElement().asString().contains("waiting=3");
-          }
-        });
+        assertThat(log.lines("may hang")).singleElement().asString().contains("waiting=3");
+      }
+    });
   }
 
   @Test
   void noWarningComesWhileTheBacklogMovesBesideAHandlerOfAnEarlierWorker() {
-    run(
-        rig -> {
-          try (CapturedLog log = new CapturedLog()) {
-            put(rig, 1);
-            startHanging(rig).closeAsync();
-            put(rig, 20);
-            start(rig);
+    run(rig -> {
+      try (CapturedLog log = new CapturedLog()) {
+        put(rig, 1);
+        startHanging(rig).closeAsync();
+        put(rig, 20);
+        start(rig);
 
-            for (int i = 0; i < 10; i++) {
-              rig.world.advance(Duration.ofSeconds(20));
-              calls.remove().run();
-            }
+        for (int i = 0; i < 10; i++) {
+          rig.world.advance(Duration.ofSeconds(20));
+          calls.remove().run();
+        }
 
-            assertThat(log.lines("may hang")).isEmpty();
-          }
-        });
+        assertThat(log.lines("may hang")).isEmpty();
+      }
+    });
   }
 }

@@ -18,19 +18,18 @@ class ZeroTimeoutTest {
 
   @Test
   void aPutSucceedsIfThereIsRoomAndTimesOutInAFullQueue() {
-    Scene.run(
-        scene -> {
-          CoordinatedQueue<String> queue = scene.anna.coordinator.queue("q", Codec.UTF8, ONE);
-          String id = queue.put("first", ZERO);
+    Scene.run(scene -> {
+      CoordinatedQueue<String> queue = scene.anna.coordinator.queue("q", Codec.UTF8, ONE);
+      String id = queue.put("first", ZERO);
 
-          assertThatThrownBy(() -> queue.put("second", ItemOptions.DEFAULT, ZERO))
-              .isInstanceOf(TimeoutException.class)
-              .hasMessageContaining("the queue is full");
+      assertThatThrownBy(() -> queue.put("second", ItemOptions.DEFAULT, ZERO))
+          .isInstanceOf(TimeoutException.class)
+          .hasMessageContaining("the queue is full");
 
-          assertThat(queue.cancel(id)).isTrue();
-          scene.pass(5);
-          assertThat(queue.counts()).isEqualTo(new QueueCounts(0, 0, 0, 0));
-        });
+      assertThat(queue.cancel(id)).isTrue();
+      scene.pass(5);
+      assertThat(queue.counts()).isEqualTo(new QueueCounts(0, 0, 0, 0));
+    });
   }
 
   @Test
@@ -57,12 +56,11 @@ class ZeroTimeoutTest {
   @Test
   void aNegativeTimeoutAndAHandlersTimeoutOfZeroAreRefused() {
     Duration negative = Duration.ofNanos(-1);
-    QueueRig.run(
-        rig -> {
-          assertThatIllegalArgumentException().isThrownBy(() -> rig.queue.put("item", negative));
-          assertThatIllegalArgumentException()
-              .isThrownBy(() -> rig.queue.submit("item", ItemOptions.DEFAULT, negative));
-        });
+    QueueRig.run(rig -> {
+      assertThatIllegalArgumentException().isThrownBy(() -> rig.queue.put("item", negative));
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> rig.queue.submit("item", ItemOptions.DEFAULT, negative));
+    });
     assertThatIllegalArgumentException().isThrownBy(() -> ONE.withTimeout(ZERO));
   }
 }

@@ -81,11 +81,10 @@ class LockViewIT {
     try (CapturedLog log = new CapturedLog()) {
       Coordinator anna = Coordinator.of(client, OPTIONS);
       CompletableFuture<String> thread = new CompletableFuture<>();
-      pool.execute(
-          () -> {
-            thread.complete(lock(anna, "busy"));
-            end.join();
-          });
+      pool.execute(() -> {
+        thread.complete(lock(anna, "busy"));
+        end.join();
+      });
       thread.get();
 
       anna.close();

@@ -164,13 +164,9 @@ public final class RecipesPeer implements Peer {
   public CompletableFuture<Item> take(String queue) {
     return queue(queue)
         .take()
-        .thenApply(
-            item ->
-                new Item(
-                    item.payload(),
-                    item.deliveries(),
-                    () -> get(item.ack()),
-                    () -> get(item.nack())));
+        .thenApply(item ->
+            new Item(
+                item.payload(), item.deliveries(), () -> get(item.ack()), () -> get(item.nack())));
   }
 
   @Override

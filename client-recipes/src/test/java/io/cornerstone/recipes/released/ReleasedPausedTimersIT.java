@@ -76,11 +76,10 @@ class ReleasedPausedTimersIT {
         Coordinator current = Coordinator.of(client)) {
       CoordinatedTimers<String> timers = current.timers("running", Codec.UTF8);
       timers.set("k", Schedule.every(Duration.ofDays(30), Instant.now()), "");
-      released.onDue(
-          key -> {
-            runs.add("released");
-            mayEnd.join();
-          });
+      released.onDue(key -> {
+        runs.add("released");
+        mayEnd.join();
+      });
       try {
         Eventually.holds(() -> !runs.isEmpty());
         timers.pause("k");

@@ -69,11 +69,10 @@ class ReleasedTimerHandlersIT {
       Peer.Timers back = isReleaseFirst ? current : released;
       for (int i = 1; i <= 36; i++) {
         (i <= 16 ? front : back)
-            .onDue(
-                key -> {
-                  runs.add(key);
-                  mayEnd.join();
-                });
+            .onDue(key -> {
+              runs.add(key);
+              mayEnd.join();
+            });
         int consumers = i;
         Eventually.holds(() -> client.kv().get(line).join().count() == consumers);
       }
@@ -107,9 +106,8 @@ class ReleasedTimerHandlersIT {
       released.onDue(key -> runs.add("released " + key));
       TimerStore store = new TimerStore(client, new TimerKeys("start"));
       Instant later = Instant.now().plus(Duration.ofDays(29));
-      Eventually.holds(
-          () ->
-              store.get("period").join().orElseThrow().state().due().orElseThrow().isAfter(later));
+      Eventually.holds(() ->
+          store.get("period").join().orElseThrow().state().due().orElseThrow().isAfter(later));
       assertThat(runs).containsExactly("released period");
     }
   }

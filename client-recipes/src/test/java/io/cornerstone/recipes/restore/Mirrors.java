@@ -67,11 +67,10 @@ final class Mirrors {
     plain = app.watch().prefix("svc/").listen(event -> {});
     app.watch().prefix("svc/").from(1).resyncAfterCompaction().listen(this::follow);
     cache = stage.await("a cache", Cache.open(Namespace.of(app, "s"), "vc/", Codec.UTF8).ready());
-    cache.listen(
-        changes ->
-            changes.stream()
-                .filter(change -> change.resynced())
-                .forEach(change -> cacheResynced.add("s" + change.key().utf8())));
+    cache.listen(changes ->
+        changes.stream()
+            .filter(change -> change.resynced())
+            .forEach(change -> cacheResynced.add("s" + change.key().utf8())));
     config = stage.await("a value", LiveConfig.open(app, "limit", Codec.UTF8).ready());
     view = stage.await("a view", new Service<>(app, "svc", Codec.UTF8).discover().ready());
     guard = RevisionGuard.ordered(stage.newClient());

@@ -64,34 +64,30 @@ class ReconnectedCopySimulationTest {
 
   /** Each kind returns the values that its copy shows. */
   enum Kind {
-    CACHE(
-        client -> {
-          Cache<String> cache = Cache.open(client, "copy/", Codec.UTF8);
-          return () -> cache.snapshot().entries().values().stream().map(CacheEntry::value).toList();
-        }),
+    CACHE(client -> {
+      Cache<String> cache = Cache.open(client, "copy/", Codec.UTF8);
+      return () -> cache.snapshot().entries().values().stream().map(CacheEntry::value).toList();
+    }),
     SERVICE(client -> new Service<>(client, "copy", Codec.UTF8).discover()::instances),
-    CONFIGURATION(
-        client -> {
-          LiveConfig<String> config = LiveConfig.openWithDefault(client, KEY, Codec.UTF8, "");
-          return () -> config.get().isEmpty() ? List.of() : List.of(config.get());
-        }),
-    GROUP(
-        client -> {
-          var shown = new AtomicReference<List<String>>(List.of());
-          var unused =
-              new Group(client, "copy")
-                  .follow(all -> shown.set(all.stream().map(one -> one.value().utf8()).toList()));
-          return shown::get;
-        }),
-    LEADER(
-        client -> {
-          var shown = new AtomicReference<List<String>>(List.of());
-          var unused =
-              new Election(client, "copy")
-                  .observe(
-                      leader -> shown.set(leader.stream().map(one -> one.value().utf8()).toList()));
-          return shown::get;
-        }),
+    CONFIGURATION(client -> {
+      LiveConfig<String> config = LiveConfig.openWithDefault(client, KEY, Codec.UTF8, "");
+      return () -> config.get().isEmpty() ? List.of() : List.of(config.get());
+    }),
+    GROUP(client -> {
+      var shown = new AtomicReference<List<String>>(List.of());
+      var unused =
+          new Group(client, "copy")
+              .follow(all -> shown.set(all.stream().map(one -> one.value().utf8()).toList()));
+      return shown::get;
+    }),
+    LEADER(client -> {
+      var shown = new AtomicReference<List<String>>(List.of());
+      var unused =
+          new Election(client, "copy")
+              .observe(
+                  leader -> shown.set(leader.stream().map(one -> one.value().utf8()).toList()));
+      return shown::get;
+    }),
     NAME_RESOLVER(ReconnectedCopySimulationTest::resolve);
 
     @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
@@ -183,57 +179,54 @@ class ReconnectedCopySimulationTest {
   @ParameterizedTest
   @EnumSource
   void dropsAKeyThatTheNewHistoryLacks(Kind kind) {
-    run(
-        scene -> {
-          scene.put(OLD);
-          var shown = scene.open(kind);
-          assertThat(shown.get()).containsExactly(OLD);
+    run(scene -> {
+      scene.put(OLD);
+      var shown = scene.open(kind);
+      assertThat(shown.get()).containsExactly(OLD);
 
-          scene.replaceHistory(scene.cluster::wipeAll, () -> {});
+      scene.replaceHistory(scene.cluster::wipeAll, () -> {});
 
-          assertThat(shown.get()).isEmpty();
-          scene.grant();
-          scene.put(NEW);
-          scene.world.await("a later change", () -> shown.get().equals(List.of(NEW)));
-        });
+      assertThat(shown.get()).isEmpty();
+      scene.grant();
+      scene.put(NEW);
+      scene.world.await("a later change", () -> shown.get().equals(List.of(NEW)));
+    });
   }
 
   @ParameterizedTest
   @EnumSource
   void findsAnotherValueWithTheSameRevisions(Kind kind) {
-    run(
-        scene -> {
-          scene.put(OLD);
-          var shown = scene.open(kind);
+    run(scene -> {
+      scene.put(OLD);
+      var shown = scene.open(kind);
 
-          scene.replaceHistory(
-              scene.cluster::wipeAll,
-              () -> {
-                scene.grant();
-                scene.put(NEW);
-              });
+      scene.replaceHistory(
+          scene.cluster::wipeAll,
+          () -> {
+            scene.grant();
+            scene.put(NEW);
+          });
 
-          assertThat(shown.get()).containsExactly(NEW);
-        });
+      assertThat(shown.get()).containsExactly(NEW);
+    });
   }
 
   @Test
   void aCacheTellsValuesApartThatEndWithTheirOwnChecksum() {
-    run(
-        scene -> {
-          scene.world.await(scene.admin.kv().put(Bytes.of(KEY), withChecksum(OLD)));
-          try (Cache<Bytes> cache = Cache.open(scene.app.client(), "copy/", Codec.BYTES)) {
-            scene.world.advance(SETTLED);
+    run(scene -> {
+      scene.world.await(scene.admin.kv().put(Bytes.of(KEY), withChecksum(OLD)));
+      try (Cache<Bytes> cache = Cache.open(scene.app.client(), "copy/", Codec.BYTES)) {
+        scene.world.advance(SETTLED);
 
-            scene.replaceHistory(
-                scene.cluster::wipeAll,
-                () -> scene.world.await(scene.admin.kv().put(Bytes.of(KEY), withChecksum(NEW))));
+        scene.replaceHistory(
+            scene.cluster::wipeAll,
+            () -> scene.world.await(scene.admin.kv().put(Bytes.of(KEY), withChecksum(NEW))));
 
-            assertThat(cache.snapshot().entries().values())
-                .extracting(CacheEntry::value)
-                .containsExactly(withChecksum(NEW));
-          }
-        });
+        assertThat(cache.snapshot().entries().values())
+            .extracting(CacheEntry::value)
+            .containsExactly(withChecksum(NEW));
+      }
+    });
   }
 
   private static Bytes withChecksum(String text) {
@@ -248,142 +241,135 @@ class ReconnectedCopySimulationTest {
   @ParameterizedTest
   @EnumSource
   void findsAChangeAmongTheRevisionsThatAQuietWatcherHasPassed(Kind kind) {
-    run(
-        scene -> {
-          scene.put(OLD);
-          var shown = scene.open(kind);
-          SimulatedBackup backup = scene.cluster.backup();
-          scene.writeElsewhere(5);
-          scene.world.advance(SETTLED);
+    run(scene -> {
+      scene.put(OLD);
+      var shown = scene.open(kind);
+      SimulatedBackup backup = scene.cluster.backup();
+      scene.writeElsewhere(5);
+      scene.world.advance(SETTLED);
 
-          scene.replaceHistory(() -> scene.cluster.restore(backup), () -> scene.put(NEW));
+      scene.replaceHistory(() -> scene.cluster.restore(backup), () -> scene.put(NEW));
 
-          assertThat(shown.get()).containsExactly(NEW);
-        });
+      assertThat(shown.get()).containsExactly(NEW);
+    });
   }
 
   @Test
   void aWaiterPassesABarrierThatTheNewHistoryLacks() {
-    run(
-        scene -> {
-          scene.world.await(new Barrier(scene.admin, "gate").raise());
-          var lowered = new Barrier(scene.app.client(), "gate").await();
-          scene.world.advance(SETTLED);
-          scene.reconnect();
-          assertThat(lowered).isNotDone();
+    run(scene -> {
+      scene.world.await(new Barrier(scene.admin, "gate").raise());
+      var lowered = new Barrier(scene.app.client(), "gate").await();
+      scene.world.advance(SETTLED);
+      scene.reconnect();
+      assertThat(lowered).isNotDone();
 
-          scene.replaceHistory(scene.cluster::wipeAll, () -> {});
+      scene.replaceHistory(scene.cluster::wipeAll, () -> {});
 
-          assertThat(lowered).isCompleted();
-        });
+      assertThat(lowered).isCompleted();
+    });
   }
 
   @ParameterizedTest
   @CsvSource({"CACHE,300,1", "CACHE,3000,3", "GROUP,300,1", "GROUP,3000,3"})
   void aReconnectionReadsEachKeyOnceInPages(Kind kind, int keys, int pages) {
-    run(
-        scene -> {
-          scene.fill(keys);
-          var unused = scene.open(kind);
-          scene.resetCounts();
+    run(scene -> {
+      scene.fill(keys);
+      var unused = scene.open(kind);
+      scene.resetCounts();
 
-          scene.reconnect();
+      scene.reconnect();
 
-          assertThat(scene.reads()).isEqualTo(pages);
-          assertThat(scene.app.keysReceived).hasValue(keys);
-        });
+      assertThat(scene.reads()).isEqualTo(pages);
+      assertThat(scene.app.keysReceived).hasValue(keys);
+    });
   }
 
   @ParameterizedTest
   @EnumSource(names = {"CACHE", "SERVICE"})
   void findsASingleDifferenceOnTheLastPage(Kind kind) {
-    run(
-        scene -> {
-          scene.fill(1_100);
-          scene.put(OLD);
-          var shown = scene.open(kind);
+    run(scene -> {
+      scene.fill(1_100);
+      scene.put(OLD);
+      var shown = scene.open(kind);
 
-          scene.replaceHistory(
-              scene.cluster::wipeAll,
-              () -> {
-                scene.grant();
-                scene.fill(1_100);
-                scene.put(NEW);
-              });
+      scene.replaceHistory(
+          scene.cluster::wipeAll,
+          () -> {
+            scene.grant();
+            scene.fill(1_100);
+            scene.put(NEW);
+          });
 
-          assertThat(shown.get()).hasSize(1_101).containsOnlyOnce(NEW);
-        });
+      assertThat(shown.get()).hasSize(1_101).containsOnlyOnce(NEW);
+    });
   }
 
   @ParameterizedTest
   @EnumSource(names = {"CACHE", "GROUP"})
   void oneComparisonRunsAtATimeAndHoldsNoEventBack(Kind kind) {
-    run(
-        scene -> {
-          scene.put(OLD);
-          var shown = scene.open(kind);
-          scene.resetCounts();
-          CompletableFuture<Void> answer = scene.app.holdNextAnswer("get");
+    run(scene -> {
+      scene.put(OLD);
+      var shown = scene.open(kind);
+      scene.resetCounts();
+      CompletableFuture<Void> answer = scene.app.holdNextAnswer("get");
 
-          for (int i = 0; i < 3; i++) {
-            scene.reconnect();
-          }
-          scene.put(NEW);
-          scene.world.await("the event", () -> shown.get().equals(List.of(NEW)));
-          assertThat(scene.reads()).isEqualTo(1);
+      for (int i = 0; i < 3; i++) {
+        scene.reconnect();
+      }
+      scene.put(NEW);
+      scene.world.await("the event", () -> shown.get().equals(List.of(NEW)));
+      assertThat(scene.reads()).isEqualTo(1);
 
-          answer.complete(null);
-          scene.world.advance(SETTLED);
-          assertThat(scene.reads()).as("one more for all later reconnections").isEqualTo(2);
-        });
+      answer.complete(null);
+      scene.world.advance(SETTLED);
+      assertThat(scene.reads()).as("one more for all later reconnections").isEqualTo(2);
+    });
   }
 
   @ParameterizedTest
   @EnumSource(names = {"CACHE", "GROUP"})
   void aFailedComparisonIsRepeated(Kind kind) {
-    run(
-        scene -> {
-          scene.put(OLD);
-          var shown = scene.open(kind);
-          scene.app.failNext("get", new EtcdException(StatusCode.UNAVAILABLE, null, "no leader"));
+    run(scene -> {
+      scene.put(OLD);
+      var shown = scene.open(kind);
+      scene.app.failNext("get", new EtcdException(StatusCode.UNAVAILABLE, null, "no leader"));
 
-          scene.replaceHistory(scene.cluster::wipeAll, () -> {});
+      scene.replaceHistory(scene.cluster::wipeAll, () -> {});
 
-          assertThat(shown.get()).isEmpty();
-        });
+      assertThat(shown.get()).isEmpty();
+    });
   }
 
   /** A waiter that compares revisions must not forget them because of a mere compaction. */
   @Test
   void aCompactedRevisionIsReadAgainButIsNoOtherHistory() {
-    run(
-        scene -> {
-          List<String> calls = new ArrayList<>();
-          var unused =
-              RangeFollower.await(
-                  scene.app.client(),
-                  KeyRange.prefix("copy/"),
-                  keys -> !calls.add("keys"),
-                  () -> calls.add("other history"));
-          scene.world.advance(SETTLED);
-          CompletableFuture<Void> comparison = scene.app.holdNext("get");
-          scene.reconnect();
-          scene.writeElsewhere(3);
-          long revision = scene.world.await(scene.admin.kv().get(KEY)).revision();
-          scene.world.await(scene.admin.kv().compact(revision));
+    run(scene -> {
+      List<String> calls = new ArrayList<>();
+      var unused =
+          RangeFollower.await(
+              scene.app.client(),
+              KeyRange.prefix("copy/"),
+              keys -> !calls.add("keys"),
+              () -> calls.add("other history"));
+      scene.world.advance(SETTLED);
+      CompletableFuture<Void> comparison = scene.app.holdNext("get");
+      scene.reconnect();
+      scene.writeElsewhere(3);
+      long revision = scene.world.await(scene.admin.kv().get(KEY)).revision();
+      scene.world.await(scene.admin.kv().compact(revision));
 
-          comparison.complete(null);
-          scene.world.advance(SETTLED);
-          assertThat(calls).containsExactly("keys", "keys");
+      comparison.complete(null);
+      scene.world.advance(SETTLED);
+      assertThat(calls).containsExactly("keys", "keys");
 
-          scene.replaceHistory(
-              scene.cluster::wipeAll,
-              () -> {
-                scene.grant();
-                scene.put(NEW);
-              });
-          assertThat(calls).containsExactly("keys", "keys", "other history", "keys");
-        });
+      scene.replaceHistory(
+          scene.cluster::wipeAll,
+          () -> {
+            scene.grant();
+            scene.put(NEW);
+          });
+      assertThat(calls).containsExactly("keys", "keys", "other history", "keys");
+    });
   }
 
   private static String address(int port) {

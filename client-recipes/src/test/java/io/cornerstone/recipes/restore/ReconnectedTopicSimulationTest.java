@@ -126,143 +126,131 @@ class ReconnectedTopicSimulationTest {
   @ParameterizedTest
   @CsvSource({"0,false", "30,false", "0,true", "30,true"})
   void aListenerGetsAMessageAmongTheRevisionsThatItHasPassed(int writes, boolean compacts) {
-    run(
-        scene -> {
-          scene.writeElsewhere(10);
-          scene.listen();
+    run(scene -> {
+      scene.writeElsewhere(10);
+      scene.listen();
 
-          scene.replaceHistory(
-              scene.cluster::wipeAll,
-              () -> {
-                scene.publish("new");
-                scene.writeElsewhere(writes);
-                if (compacts) {
-                  scene.compact();
-                }
-              });
+      scene.replaceHistory(
+          scene.cluster::wipeAll,
+          () -> {
+            scene.publish("new");
+            scene.writeElsewhere(writes);
+            if (compacts) {
+              scene.compact();
+            }
+          });
 
-          scene.expectAndThenLaterOnes("new");
-        });
+      scene.expectAndThenLaterOnes("new");
+    });
   }
 
   @Test
   void aListenerGetsAnotherMessageWithTheSameRevision() {
-    run(
-        scene -> {
-          scene.listen();
-          scene.publish("old");
-          scene.app.failNext("get", new EtcdException(StatusCode.UNAVAILABLE, null, "no leader"));
-          scene.wipeAndPublish("new");
-          scene.expectAndThenLaterOnes("old", "new");
-        });
+    run(scene -> {
+      scene.listen();
+      scene.publish("old");
+      scene.app.failNext("get", new EtcdException(StatusCode.UNAVAILABLE, null, "no leader"));
+      scene.wipeAndPublish("new");
+      scene.expectAndThenLaterOnes("old", "new");
+    });
   }
 
   @Test
   void aListenerLosesNoMessageThatTheWatcherStillReaches() {
-    run(
-        scene -> {
-          scene.listen();
-          scene.publish("old");
-          scene.wipeAndPublish("a", "b", "c", "d");
-          assertThat(scene.calls.stream().distinct()).containsExactly("old", "b", "c", "d");
-          assertThat(scene.calls).hasSizeBetween(4, 5).endsWith("d");
-        });
+    run(scene -> {
+      scene.listen();
+      scene.publish("old");
+      scene.wipeAndPublish("a", "b", "c", "d");
+      assertThat(scene.calls.stream().distinct()).containsExactly("old", "b", "c", "d");
+      assertThat(scene.calls).hasSizeBetween(4, 5).endsWith("d");
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, MANY})
   void aRestoreThatKeepsTheLastMessageRepeatsNothing(int writes) {
-    run(
-        scene -> {
-          scene.listen();
-          scene.publish("a");
-          SimulatedBackup backup = scene.cluster.backup();
-          scene.writeElsewhere(5);
-          scene.replaceHistory(
-              () -> scene.cluster.restore(backup), () -> scene.writeElsewhere(writes));
-          scene.expectAndThenLaterOnes("a");
-        });
+    run(scene -> {
+      scene.listen();
+      scene.publish("a");
+      SimulatedBackup backup = scene.cluster.backup();
+      scene.writeElsewhere(5);
+      scene.replaceHistory(() -> scene.cluster.restore(backup), () -> scene.writeElsewhere(writes));
+      scene.expectAndThenLaterOnes("a");
+    });
   }
 
   @Test
   void aRestoreThatLacksTheLastMessageRepeatsOne() {
-    run(
-        scene -> {
-          scene.listen();
-          scene.publish("a");
-          scene.publish("b");
-          SimulatedBackup backup = scene.cluster.backup();
-          scene.publish("c");
-          scene.replaceHistory(
-              () -> scene.cluster.restore(backup), () -> scene.writeElsewhere(MANY));
-          scene.expectAndThenLaterOnes("a", "b", "c", "b");
-        });
+    run(scene -> {
+      scene.listen();
+      scene.publish("a");
+      scene.publish("b");
+      SimulatedBackup backup = scene.cluster.backup();
+      scene.publish("c");
+      scene.replaceHistory(() -> scene.cluster.restore(backup), () -> scene.writeElsewhere(MANY));
+      scene.expectAndThenLaterOnes("a", "b", "c", "b");
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 10})
   void aReconnectionCostsOneReadAndRepeatsNothing(int reconnections) {
-    run(
-        scene -> {
-          scene.publish("before the start");
-          scene.listen();
-          scene.app.calls.clear();
-          List<String> published = new ArrayList<>();
-          for (int i = 0; i < reconnections; i++) {
-            scene.world.breakConnections(scene.cluster.members().get(0));
-            scene.world.advance(Duration.ofMillis(10L * i));
-            scene.admin = scene.cluster.newClient();
-            published.add("message " + i);
-            scene.publish(published.getLast());
-            scene.world.advance(SETTLED);
-          }
-          assertThat(scene.calls).isEqualTo(published);
-          assertThat(Collections.frequency(scene.app.calls, "get")).isEqualTo(reconnections);
-        });
+    run(scene -> {
+      scene.publish("before the start");
+      scene.listen();
+      scene.app.calls.clear();
+      List<String> published = new ArrayList<>();
+      for (int i = 0; i < reconnections; i++) {
+        scene.world.breakConnections(scene.cluster.members().get(0));
+        scene.world.advance(Duration.ofMillis(10L * i));
+        scene.admin = scene.cluster.newClient();
+        published.add("message " + i);
+        scene.publish(published.getLast());
+        scene.world.advance(SETTLED);
+      }
+      assertThat(scene.calls).isEqualTo(published);
+      assertThat(Collections.frequency(scene.app.calls, "get")).isEqualTo(reconnections);
+    });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aSubscriptionEndsIfItHasMissedAMessage(boolean hasRevision) {
-    run(
-        scene -> {
-          scene.writeElsewhere(10);
-          var unused =
-              hasRevision ? scene.topic.subscribeFrom(2, scene) : scene.topic.subscribe(scene);
-          scene.world.advance(SETTLED);
-          scene.writeElsewhere(10);
-          scene.world.advance(SETTLED);
-          scene.reconnect();
-          assertThat(scene.calls).isEmpty();
+    run(scene -> {
+      scene.writeElsewhere(10);
+      var unused = hasRevision ? scene.topic.subscribeFrom(2, scene) : scene.topic.subscribe(scene);
+      scene.world.advance(SETTLED);
+      scene.writeElsewhere(10);
+      scene.world.advance(SETTLED);
+      scene.reconnect();
+      assertThat(scene.calls).isEmpty();
 
-          scene.wipeAndPublish("new");
-          // A watcher passes over revisions only if the server has reported its progress.
-          String orIfNotPassed = hasRevision ? "new" : "another history";
-          assertThat(scene.calls).singleElement().isIn("another history", orIfNotPassed);
-        });
+      scene.wipeAndPublish("new");
+      // A watcher passes over revisions only if the server has reported its progress.
+      String orIfNotPassed = hasRevision ? "new" : "another history";
+      assertThat(scene.calls).singleElement().isIn("another history", orIfNotPassed);
+    });
   }
 
   @Test
   void aSubscriptionContinuesIfTheNewHistoryHasNoMessage() {
-    run(
-        scene -> {
-          var unused = scene.topic.subscribeFrom(1, scene);
-          scene.publish("old");
-          scene.wipeAndPublish();
-          scene.expectAndThenLaterOnes("old");
-        });
+    run(scene -> {
+      var unused = scene.topic.subscribeFrom(1, scene);
+      scene.publish("old");
+      scene.wipeAndPublish();
+      scene.expectAndThenLaterOnes("old");
+    });
   }
 
   @Test
   void aSubscriptionFromAFutureRevisionSurvivesAReconnection() {
-    run(
-        scene -> {
-          var unused = scene.topic.subscribeFrom(10, scene);
-          scene.publish("too early");
-          scene.world.advance(SETTLED);
-          scene.reconnect();
-          scene.writeElsewhere(10);
-          scene.expectAndThenLaterOnes();
-        });
+    run(scene -> {
+      var unused = scene.topic.subscribeFrom(10, scene);
+      scene.publish("too early");
+      scene.world.advance(SETTLED);
+      scene.reconnect();
+      scene.writeElsewhere(10);
+      scene.expectAndThenLaterOnes();
+    });
   }
 }

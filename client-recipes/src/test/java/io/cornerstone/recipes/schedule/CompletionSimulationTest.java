@@ -51,16 +51,15 @@ class CompletionSimulationTest {
 
   @Test
   void workThatAShutdownHasInterruptedCannotCompleteWithAPartialResult() {
-    Stage.run(
-        stage -> {
-          List<Throwable> refusals = new ArrayList<>();
-          stage.terminate(
-              start(stage, JobOptions.DEFAULT, completesAfterInterrupt(refusals, () -> {})));
-          stage.pass(5);
+    Stage.run(stage -> {
+      List<Throwable> refusals = new ArrayList<>();
+      stage.terminate(
+          start(stage, JobOptions.DEFAULT, completesAfterInterrupt(refusals, () -> {})));
+      stage.pass(5);
 
-          assertThat(refusals).singleElement().isInstanceOf(HoldLostException.class);
-          assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF a", "02 02:00 SUCCEEDED b");
-        });
+      assertThat(refusals).singleElement().isInstanceOf(HoldLostException.class);
+      assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF a", "02 02:00 SUCCEEDED b");
+    });
   }
 
   @Test
@@ -83,62 +82,59 @@ class CompletionSimulationTest {
 
   @Test
   void workThatTheTimeoutOfAnInnerLockHasInterruptedCannotCompleteUnderThatLock() {
-    Stage.run(
-        stage -> {
-          List<Throwable> refusals = new ArrayList<>();
-          FirstRun work = completesAfterInterrupt(refusals, () -> {});
-          start(
-              stage,
-              JobOptions.DEFAULT,
-              (instance, run) -> hastyLock(instance).run(WAIT, hold -> work.run(instance, run)));
-          stage.pass(5);
+    Stage.run(stage -> {
+      List<Throwable> refusals = new ArrayList<>();
+      FirstRun work = completesAfterInterrupt(refusals, () -> {});
+      start(
+          stage,
+          JobOptions.DEFAULT,
+          (instance, run) -> hastyLock(instance).run(WAIT, hold -> work.run(instance, run)));
+      stage.pass(5);
 
-          assertThat(refusals).singleElement().isInstanceOf(HoldLostException.class);
-          assertThat(stage.history()).containsExactly("02 02:00 FAILED a");
-        });
+      assertThat(refusals).singleElement().isInstanceOf(HoldLostException.class);
+      assertThat(stage.history()).containsExactly("02 02:00 FAILED a");
+    });
   }
 
   @Test
   void workThatHasCaughtTheTimeoutOfAnInnerLockCompletes() {
-    Stage.run(
-        stage -> {
-          start(
-              stage,
-              JobOptions.DEFAULT,
-              (instance, run) -> {
-                try {
-                  hastyLock(instance).run(WAIT, hold -> instance.sleep(Duration.ofMinutes(1)));
-                } catch (HoldTimeoutException e) {
-                  run.complete(Op.put("total", "estimated"));
-                  throw e; // Only the completion can have recorded a success.
-                }
-              });
-          stage.pass(5);
+    Stage.run(stage -> {
+      start(
+          stage,
+          JobOptions.DEFAULT,
+          (instance, run) -> {
+            try {
+              hastyLock(instance).run(WAIT, hold -> instance.sleep(Duration.ofMinutes(1)));
+            } catch (HoldTimeoutException e) {
+              run.complete(Op.put("total", "estimated"));
+              throw e; // Only the completion can have recorded a success.
+            }
+          });
+      stage.pass(5);
 
-          assertThat(stage.history()).containsExactly("02 02:00 SUCCEEDED a");
-        });
+      assertThat(stage.history()).containsExactly("02 02:00 SUCCEEDED a");
+    });
   }
 
   @Test
   void workThatEndsBeforeAShutdownInterruptsItCompletes() {
-    Stage.run(
-        stage -> {
-          CompletableFuture<Void> isClosing = new CompletableFuture<>();
-          Instance a =
-              start(
-                  stage,
-                  JobOptions.DEFAULT,
-                  (instance, run) -> {
-                    Deadline.never(instance.coordinator().client()).await(isClosing);
-                    run.complete(Op.put("total", "whole"));
-                  });
+    Stage.run(stage -> {
+      CompletableFuture<Void> isClosing = new CompletableFuture<>();
+      Instance a =
+          start(
+              stage,
+              JobOptions.DEFAULT,
+              (instance, run) -> {
+                Deadline.never(instance.coordinator().client()).await(isClosing);
+                run.complete(Op.put("total", "whole"));
+              });
 
-          var unused = a.terminate();
-          stage.pass(1);
-          isClosing.complete(null);
-          stage.pass(15);
+      var unused = a.terminate();
+      stage.pass(1);
+      isClosing.complete(null);
+      stage.pass(15);
 
-          assertThat(stage.history()).containsExactly("02 02:00 SUCCEEDED a");
-        });
+      assertThat(stage.history()).containsExactly("02 02:00 SUCCEEDED a");
+    });
   }
 }

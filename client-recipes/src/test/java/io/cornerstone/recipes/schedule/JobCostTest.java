@@ -81,32 +81,31 @@ class JobCostTest {
   @ParameterizedTest
   @MethodSource("numbersOfJobs")
   void jobsThatAreDueTogetherSpreadAndCostAFewRequestsEach(int jobs) {
-    Stage.run(
-        stage -> {
-          SimulatedEtcd.only(); // The requests are counted.
-          List<Cost> costs = new ArrayList<>();
-          for (String name : List.of("a", "b", "c")) {
-            costs.add(start(stage, name, jobs));
-          }
-          assertThat(requests(costs)).as("to start").isLessThan(jobs + 3 * (jobs / 64 + 6));
+    Stage.run(stage -> {
+      SimulatedEtcd.only(); // The requests are counted.
+      List<Cost> costs = new ArrayList<>();
+      for (String name : List.of("a", "b", "c")) {
+        costs.add(start(stage, name, jobs));
+      }
+      assertThat(requests(costs)).as("to start").isLessThan(jobs + 3 * (jobs / 64 + 6));
 
-          int before = requests(costs);
-          stage.pass(30);
-          assertThat(requests(costs)).as("while idle").isEqualTo(before);
-          assertThat(costs).allSatisfy(cost -> assertThat(cost.watchers).isEqualTo(1));
+      int before = requests(costs);
+      stage.pass(30);
+      assertThat(requests(costs)).as("while idle").isEqualTo(before);
+      assertThat(costs).allSatisfy(cost -> assertThat(cost.watchers).isEqualTo(1));
 
-          stage.jumpTo("02 01:59"); // After a jump, each instance first confirms its session.
-          costs.forEach(cost -> cost.writes = cost.reads = 0);
-          stage.pass(70);
-          assertThat(costs.stream().mapToInt(cost -> cost.runs).sum()).isEqualTo(jobs);
-          assertThat(costs.stream().mapToInt(cost -> cost.writes).sum()).isLessThan(7 * jobs / 2);
-          assertSpread(costs, jobs);
-          for (Cost cost : costs) {
-            assertThat(cost.reads).isLessThanOrEqualTo(2 * cost.runs); // Holds check their keys.
-            assertThat(cost.runningMax).isLessThanOrEqualTo(RUNNING_MAX);
-            assertThat(cost.watchersMax).isLessThanOrEqualTo(RUNNING_MAX + 1);
-          }
-        });
+      stage.jumpTo("02 01:59"); // After a jump, each instance first confirms its session.
+      costs.forEach(cost -> cost.writes = cost.reads = 0);
+      stage.pass(70);
+      assertThat(costs.stream().mapToInt(cost -> cost.runs).sum()).isEqualTo(jobs);
+      assertThat(costs.stream().mapToInt(cost -> cost.writes).sum()).isLessThan(7 * jobs / 2);
+      assertSpread(costs, jobs);
+      for (Cost cost : costs) {
+        assertThat(cost.reads).isLessThanOrEqualTo(2 * cost.runs); // Holds check their keys.
+        assertThat(cost.runningMax).isLessThanOrEqualTo(RUNNING_MAX);
+        assertThat(cost.watchersMax).isLessThanOrEqualTo(RUNNING_MAX + 1);
+      }
+    });
   }
 
   /**
@@ -118,14 +117,13 @@ class JobCostTest {
     List<LeaseId> leases = costs.stream().map(Cost::lease).toList();
     int[] preferred = new int[costs.size()];
     for (Cost cost : costs) {
-      cost.delays.forEach(
-          (job, delay) -> {
-            int index = Preferences.of(job, leases);
-            preferred[index]++;
-            if (costs.get(index) != cost) {
-              assertThat(delay).as(job).isGreaterThan(Duration.ofMillis(950));
-            }
-          });
+      cost.delays.forEach((job, delay) -> {
+        int index = Preferences.of(job, leases);
+        preferred[index]++;
+        if (costs.get(index) != cost) {
+          assertThat(delay).as(job).isGreaterThan(Duration.ofMillis(950));
+        }
+      });
     }
     assertThat(Arrays.stream(preferred)).allMatch(share -> share >= jobs / 5 && share <= jobs / 2);
   }

@@ -81,52 +81,44 @@ class JobFaultsSimulationTest {
 
   @Test
   void aRunThatLosesTheClusterStopsBeforeItIsRepeated() {
-    Stage.run(
-        stage -> {
-          Instance first = stage.start("a", "01 12:00");
-          JobRun.Work work =
-              run -> {
-                try {
-                  first.sleep(Duration.ofHours(1));
-                } finally {
-                  stage.runs.add("interrupted");
-                }
-              };
-          first.coordinator().schedule(Stage.JOB, Stage.NIGHTLY, work).runNow();
-          stage.pass(1);
-          stage
-              .start("b", "01 12:00")
-              .coordinator()
-              .schedule(Stage.JOB, Stage.NIGHTLY, stage::note);
-          stage.world.isolate(first.process());
-          stage.pass(13);
+    Stage.run(stage -> {
+      Instance first = stage.start("a", "01 12:00");
+      JobRun.Work work =
+          run -> {
+            try {
+              first.sleep(Duration.ofHours(1));
+            } finally {
+              stage.runs.add("interrupted");
+            }
+          };
+      first.coordinator().schedule(Stage.JOB, Stage.NIGHTLY, work).runNow();
+      stage.pass(1);
+      stage.start("b", "01 12:00").coordinator().schedule(Stage.JOB, Stage.NIGHTLY, stage::note);
+      stage.world.isolate(first.process());
+      stage.pass(13);
 
-          assertThat(stage.runs).containsExactly("interrupted", "01 12:00 #2");
-        });
+      assertThat(stage.runs).containsExactly("interrupted", "01 12:00 #2");
+    });
   }
 
   @Test
   void theLateOutcomeOfAPausedRunLeavesALaterRunAlone() {
-    Stage.run(
-        stage -> {
-          Instance first = stage.start("a", "01 12:00");
-          JobRun.Work work = run -> first.sleep(Duration.ofSeconds(3));
-          first.coordinator().schedule(Stage.JOB, Stage.NIGHTLY, work).runNow();
-          stage.pass(1);
-          first.process().pause(Duration.ofSeconds(30));
-          stage
-              .start("b", "01 12:00")
-              .coordinator()
-              .schedule(Stage.JOB, Stage.NIGHTLY, stage::note);
-          stage.pass(25);
-          List<String> expected = List.of("01 12:00 CUT_OFF a", "01 12:00 SUCCEEDED b");
-          assertThat(stage.history()).isEqualTo(expected);
+    Stage.run(stage -> {
+      Instance first = stage.start("a", "01 12:00");
+      JobRun.Work work = run -> first.sleep(Duration.ofSeconds(3));
+      first.coordinator().schedule(Stage.JOB, Stage.NIGHTLY, work).runNow();
+      stage.pass(1);
+      first.process().pause(Duration.ofSeconds(30));
+      stage.start("b", "01 12:00").coordinator().schedule(Stage.JOB, Stage.NIGHTLY, stage::note);
+      stage.pass(25);
+      List<String> expected = List.of("01 12:00 CUT_OFF a", "01 12:00 SUCCEEDED b");
+      assertThat(stage.history()).isEqualTo(expected);
 
-          stage.pass(30);
+      stage.pass(30);
 
-          assertThat(stage.history()).isEqualTo(expected);
-          assertThat(stage.runs).containsExactly("01 12:00 #2");
-        });
+      assertThat(stage.history()).isEqualTo(expected);
+      assertThat(stage.runs).containsExactly("01 12:00 #2");
+    });
   }
 
   private static final class Fleet {

@@ -24,126 +24,112 @@ class JobLogSimulationTest {
 
   @Test
   void aRunThatOutlastsTheNextTimeIsLogged() {
-    Stage.run(
-        stage -> {
-          Instance only = stage.start("a", "01 12:00");
-          only.coordinator()
-              .schedule(
-                  JOB,
-                  Schedule.every(Duration.ofSeconds(2)),
-                  run -> only.sleep(Duration.ofHours(1)));
-          stage.pass(9);
+    Stage.run(stage -> {
+      Instance only = stage.start("a", "01 12:00");
+      only.coordinator()
+          .schedule(
+              JOB, Schedule.every(Duration.ofSeconds(2)), run -> only.sleep(Duration.ofHours(1)));
+      stage.pass(9);
 
-          assertThat(log.lines("still runs for")).singleElement().asString().contains("WARN", JOB);
-        });
+      assertThat(log.lines("still runs for")).singleElement().asString().contains("WARN", JOB);
+    });
   }
 
   @Test
   void jobsThatWaitAMinuteForTheLimitAreLoggedOnce() {
-    Stage.run(
-        stage -> {
-          CoordinatorOptions one =
-              CoordinatorOptions.DEFAULT.withInstanceName("a").withRunningJobsMax(1);
-          Instance only = Instance.start(stage.world, stage.cluster, one);
-          for (String name : List.of("first", "second")) {
-            only.coordinator()
-                .schedule(
-                    name,
-                    Schedule.every(Duration.ofSeconds(2)),
-                    run -> only.sleep(Duration.ofHours(1)));
-          }
-          stage.pass(55);
-          assertThat(log.lines("withRunningJobsMax")).isEmpty();
-          stage.pass(100);
-          assertThat(log.lines("withRunningJobsMax"))
-              .singleElement()
-              .asString()
-              .contains("WARN", "runs 1 jobs");
-        });
+    Stage.run(stage -> {
+      CoordinatorOptions one =
+          CoordinatorOptions.DEFAULT.withInstanceName("a").withRunningJobsMax(1);
+      Instance only = Instance.start(stage.world, stage.cluster, one);
+      for (String name : List.of("first", "second")) {
+        only.coordinator()
+            .schedule(
+                name,
+                Schedule.every(Duration.ofSeconds(2)),
+                run -> only.sleep(Duration.ofHours(1)));
+      }
+      stage.pass(55);
+      assertThat(log.lines("withRunningJobsMax")).isEmpty();
+      stage.pass(100);
+      assertThat(log.lines("withRunningJobsMax"))
+          .singleElement()
+          .asString()
+          .contains("WARN", "runs 1 jobs");
+    });
   }
 
   @Test
   void aWrongClockAndAnotherScheduleAreLoggedOnce() {
-    Stage.run(
-        stage -> {
-          stage.start("wrong", "20 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
-          stage.pass(1);
-          stage.start("a", "01 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
-          stage.pass(1);
-          assertThat(log.lines("far ahead")).singleElement().asString().contains("WARN", JOB);
+    Stage.run(stage -> {
+      stage.start("wrong", "20 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
+      stage.pass(1);
+      stage.start("a", "01 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
+      stage.pass(1);
+      assertThat(log.lines("far ahead")).singleElement().asString().contains("WARN", JOB);
 
-          stage
-              .start("b", "01 12:00")
-              .coordinator()
-              .schedule(JOB, Stage.cron("@hourly"), stage::note);
-          stage.pass(5);
-          assertThat(log.lines("has the schedule @hourly (UTC) instead of 0 2 * * * (UTC)"))
-              .hasSize(2);
-        });
+      stage.start("b", "01 12:00").coordinator().schedule(JOB, Stage.cron("@hourly"), stage::note);
+      stage.pass(5);
+      assertThat(log.lines("has the schedule @hourly (UTC) instead of 0 2 * * * (UTC)")).hasSize(2);
+    });
   }
 
   @Test
   void anotherSpellingOfTheScheduleTakesTheJobFromNobody() {
-    Stage.run(
-        stage -> {
-          stage.start("a", "01 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
-          stage.pass(1);
-          Schedule same = Schedule.cron("0 0 2 ? * MON-SUN", ZoneId.of("Etc/UTC"));
-          stage.start("b", "01 12:00").coordinator().schedule(JOB, same, stage::note);
-          for (int day = 2; day <= 3; day++) {
-            stage.jumpTo("0" + day + " 02:00");
-          }
+    Stage.run(stage -> {
+      stage.start("a", "01 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
+      stage.pass(1);
+      Schedule same = Schedule.cron("0 0 2 ? * MON-SUN", ZoneId.of("Etc/UTC"));
+      stage.start("b", "01 12:00").coordinator().schedule(JOB, same, stage::note);
+      for (int day = 2; day <= 3; day++) {
+        stage.jumpTo("0" + day + " 02:00");
+      }
 
-          assertThat(log.lines("instead of")).isEmpty();
-          assertThat(stage.runs).containsExactly("02 02:00 #1", "03 02:00 #1");
-          assertThat(stage.job.status().orElseThrow().schedule()).isEqualTo("0 2 * * * (Z)");
-        });
+      assertThat(log.lines("instead of")).isEmpty();
+      assertThat(stage.runs).containsExactly("02 02:00 #1", "03 02:00 #1");
+      assertThat(stage.job.status().orElseThrow().schedule()).isEqualTo("0 2 * * * (Z)");
+    });
   }
 
   @Test
   void aPeriodicRunThatIsCutOffIsLogged() {
     for (int seconds : new int[] {2, 60}) {
-      Stage.run(
-          stage -> {
-            Instance only = stage.start("a", "01 12:00");
-            only.coordinator()
-                .runEvery(JOB, Duration.ofDays(1), hold -> only.sleep(Duration.ofSeconds(seconds)));
-            stage.terminate(only);
+      Stage.run(stage -> {
+        Instance only = stage.start("a", "01 12:00");
+        only.coordinator()
+            .runEvery(JOB, Duration.ofDays(1), hold -> only.sleep(Duration.ofSeconds(seconds)));
+        stage.terminate(only);
 
-            assertThat(log.lines("left to the next leader")).hasSize(seconds == 2 ? 0 : 1);
-          });
+        assertThat(log.lines("left to the next leader")).hasSize(seconds == 2 ? 0 : 1);
+      });
     }
   }
 
   @Test
   void aPeriodicRunThatLosesItsSessionPointsToSchedule() {
-    Stage.run(
-        stage -> {
-          Instance only = stage.start("a", "01 12:00");
-          only.coordinator()
-              .runEvery(JOB, Duration.ofDays(1), hold -> only.sleep(Duration.ofHours(1)));
-          stage.pass(1);
-          stage.world.isolate(only.process());
-          stage.pass(12);
+    Stage.run(stage -> {
+      Instance only = stage.start("a", "01 12:00");
+      only.coordinator().runEvery(JOB, Duration.ofDays(1), hold -> only.sleep(Duration.ofHours(1)));
+      stage.pass(1);
+      stage.world.isolate(only.process());
+      stage.pass(12);
 
-          assertThat(log.lines("use Coordinator.schedule")).hasSize(1);
-        });
+      assertThat(log.lines("use Coordinator.schedule")).hasSize(1);
+    });
   }
 
   @Test
   void aJobOfTwoApplicationsIsLogged() {
-    Stage.run(
-        stage -> {
-          for (String name : List.of("shop", "bank")) {
-            CoordinatorOptions options =
-                CoordinatorOptions.DEFAULT.withInstanceName(name).withApplicationName(name);
-            Instance.start(stage.world, stage.cluster, options)
-                .coordinator()
-                .schedule(JOB, NIGHTLY, stage::note);
-          }
-          stage.pass(1);
+    Stage.run(stage -> {
+      for (String name : List.of("shop", "bank")) {
+        CoordinatorOptions options =
+            CoordinatorOptions.DEFAULT.withInstanceName(name).withApplicationName(name);
+        Instance.start(stage.world, stage.cluster, options)
+            .coordinator()
+            .schedule(JOB, NIGHTLY, stage::note);
+      }
+      stage.pass(1);
 
-          assertThat(log.lines("both have the job invoices")).hasSize(2);
-        });
+      assertThat(log.lines("both have the job invoices")).hasSize(2);
+    });
   }
 }

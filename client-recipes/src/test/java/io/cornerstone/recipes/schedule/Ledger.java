@@ -42,13 +42,12 @@ record Ledger(String job, List<HistoryLine> lines) {
             .watch()
             .range(KeyRange.prefix(JobKeys.ROOT + "history/"))
             .from(from)
-            .listen(
-                event -> {
-                  puts.add(((WatchEvent.Put) event).kv());
-                  if (event.key().utf8().equals(last)) {
-                    all.complete(puts);
-                  }
-                });
+            .listen(event -> {
+              puts.add(((WatchEvent.Put) event).kv());
+              if (event.key().utf8().equals(last)) {
+                all.complete(puts);
+              }
+            });
     return client
         .kv()
         .put(last, "")
@@ -83,34 +82,33 @@ record Ledger(String job, List<HistoryLine> lines) {
   void checkAttempts(JobOptions options, Duration period) {
     TreeMap<Instant, List<HistoryLine>> byTime = attempts();
     assertThat(byTime).as(job).isNotEmpty();
-    byTime.forEach(
-        (time, attempts) -> {
-          int cutOffs = 0;
-          int shutdowns = 0;
-          int failures = 0;
-          boolean isOver = false;
-          for (HistoryLine line : attempts) {
-            assertThat(isOver).as("%s ran again: %s", job, attempts).isFalse();
-            assertThat(line.attempt())
-                .as("%s: %s", job, attempts)
-                .isEqualTo(cutOffs + shutdowns + failures + 1);
-            if (isShutdown(line)
-                && options.repeats() > 0
-                && line.endedAt().isBefore(time.plus(period))) {
-              shutdowns++;
-              continue;
-            }
-            isOver =
-                switch (line.outcome()) {
-                  case CUT_OFF -> ++cutOffs > options.repeats();
-                  case FAILED, TIMED_OUT -> ++failures > options.retries();
-                  default -> true;
-                };
-          }
-          assertThat(isOver || time.equals(byTime.lastKey()))
-              .as("%s was not repeated: %s", job, attempts)
-              .isTrue();
-        });
+    byTime.forEach((time, attempts) -> {
+      int cutOffs = 0;
+      int shutdowns = 0;
+      int failures = 0;
+      boolean isOver = false;
+      for (HistoryLine line : attempts) {
+        assertThat(isOver).as("%s ran again: %s", job, attempts).isFalse();
+        assertThat(line.attempt())
+            .as("%s: %s", job, attempts)
+            .isEqualTo(cutOffs + shutdowns + failures + 1);
+        if (isShutdown(line)
+            && options.repeats() > 0
+            && line.endedAt().isBefore(time.plus(period))) {
+          shutdowns++;
+          continue;
+        }
+        isOver =
+            switch (line.outcome()) {
+              case CUT_OFF -> ++cutOffs > options.repeats();
+              case FAILED, TIMED_OUT -> ++failures > options.retries();
+              default -> true;
+            };
+      }
+      assertThat(isOver || time.equals(byTime.lastKey()))
+          .as("%s was not repeated: %s", job, attempts)
+          .isTrue();
+    });
   }
 
   /** Each multiple of a period has run or is recorded as missed, and never both. */
@@ -122,11 +120,10 @@ record Ledger(String job, List<HistoryLine> lines) {
     Instant first =
         Instant.ofEpochMilli((scheduled.get(0).scheduledAt().toEpochMilli() / millis + 1) * millis);
     Stream.iterate(first, time -> !time.isAfter(last), time -> time.plus(period))
-        .forEach(
-            time ->
-                assertThat(missedLines(time) + (ran.containsKey(time) ? 1 : 0))
-                    .as("the lines of %s for %s in %s", job, time, lines)
-                    .isEqualTo(1));
+        .forEach(time ->
+            assertThat(missedLines(time) + (ran.containsKey(time) ? 1 : 0))
+                .as("the lines of %s for %s in %s", job, time, lines)
+                .isEqualTo(1));
   }
 
   private long missedLines(Instant time) {

@@ -164,11 +164,10 @@ class ScheduleTest {
         start
             .datesUntil(start.plusDays(5))
             .map(day -> day.atTime(time))
-            .map(
-                local ->
-                    zone.getRules().getValidOffsets(local).isEmpty()
-                        ? change.getInstant()
-                        : ZonedDateTime.of(local, zone).toInstant())
+            .map(local ->
+                zone.getRules().getValidOffsets(local).isEmpty()
+                    ? change.getInstant()
+                    : ZonedDateTime.of(local, zone).toInstant())
             .toList();
     assertThat(times(daily, expected.get(0).minusSeconds(1), expected.get(4).plusSeconds(1)))
         .as("%s", daily)

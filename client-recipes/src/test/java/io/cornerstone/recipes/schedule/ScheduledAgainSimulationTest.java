@@ -50,23 +50,21 @@ class ScheduledAgainSimulationTest {
 
   @Test
   void itWaitsUntilThatRunHasReturned() {
-    Stage.run(
-        stage -> {
-          outlastSession(stage);
-          stage.pass(70);
-          assertThat(stage.runs).containsExactly("02 02:00 #1", "02 02:00 #2");
-        });
+    Stage.run(stage -> {
+      outlastSession(stage);
+      stage.pass(70);
+      assertThat(stage.runs).containsExactly("02 02:00 #1", "02 02:00 #2");
+    });
   }
 
   @Test
   void anOperatorCanGiveThatRunUp() {
-    Stage.run(
-        stage -> {
-          outlastSession(stage);
-          assertThat(stage.job.giveUp()).isTrue();
-          stage.pass(10);
-          assertThat(stage.runs).containsExactly("02 02:00 #1", "02 02:00 #2");
-          stage.pass(60);
-        });
+    Stage.run(stage -> {
+      outlastSession(stage);
+      assertThat(stage.job.giveUp()).isTrue();
+      stage.pass(10);
+      assertThat(stage.runs).containsExactly("02 02:00 #1", "02 02:00 #2");
+      stage.pass(60);
+    });
   }
 }

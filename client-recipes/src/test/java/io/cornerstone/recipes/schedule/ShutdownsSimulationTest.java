@@ -95,126 +95,117 @@ class ShutdownsSimulationTest {
   @ParameterizedTest
   @EnumSource
   void shutdownsLeaveTheRepeatsToCrashes(Reaction reaction) {
-    Stage.run(
-        stage -> {
-          Rollout rollout = Rollout.ofNightlyRun(stage, ONE_REPEAT, reaction);
-          for (int i = 0; i < 3; i++) {
-            rollout.shutDown("02 02:01");
-          }
-          rollout.kill("02 02:02");
-          rollout.shutDown("02 02:03"); // It needs no repeat, and none is left.
-          assertThat(stage.runs).hasSize(6).endsWith("02 02:00 #6");
+    Stage.run(stage -> {
+      Rollout rollout = Rollout.ofNightlyRun(stage, ONE_REPEAT, reaction);
+      for (int i = 0; i < 3; i++) {
+        rollout.shutDown("02 02:01");
+      }
+      rollout.kill("02 02:02");
+      rollout.shutDown("02 02:03"); // It needs no repeat, and none is left.
+      assertThat(stage.runs).hasSize(6).endsWith("02 02:00 #6");
 
-          rollout.kill("02 02:04");
+      rollout.kill("02 02:04");
 
-          assertThat(stage.runs).hasSize(6);
-          assertThat(stage.history()).hasSize(6).allMatch(line -> line.contains("CUT_OFF"));
-        });
+      assertThat(stage.runs).hasSize(6);
+      assertThat(stage.history()).hasSize(6).allMatch(line -> line.contains("CUT_OFF"));
+    });
   }
 
   @Test
   void aRunThatIgnoresTheShutdownKeepsTheJobUntilItsSessionEnds() {
-    Stage.run(
-        stage -> {
-          Rollout rollout = Rollout.ofNightlyRun(stage, ONE_REPEAT, Reaction.IGNORES_INTERRUPT);
-          stage.start("b", "02 02:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
+    Stage.run(stage -> {
+      Rollout rollout = Rollout.ofNightlyRun(stage, ONE_REPEAT, Reaction.IGNORES_INTERRUPT);
+      stage.start("b", "02 02:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
 
-          stage.terminate(rollout.instance);
-          stage.pass(2);
+      stage.terminate(rollout.instance);
+      stage.pass(2);
 
-          assertThat(stage.job.status().orElseThrow().runningOn()).contains("first");
-          assertThat(stage.runs).hasSize(1);
-          stage.pass(15);
-          assertThat(stage.history())
-              .containsExactly("02 02:00 CUT_OFF first", "02 02:00 SUCCEEDED b");
-        });
+      assertThat(stage.job.status().orElseThrow().runningOn()).contains("first");
+      assertThat(stage.runs).hasSize(1);
+      stage.pass(15);
+      assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF first", "02 02:00 SUCCEEDED b");
+    });
   }
 
   @Test
   void closingTheJobUsesNoRepeat() {
-    Stage.run(
-        stage -> {
-          Rollout rollout = Rollout.ofNightlyRun(stage, ONE_REPEAT, Reaction.OBEYS_INTERRUPT);
-          for (int i = 0; i < 3; i++) {
-            rollout.job.close();
-            rollout.startNext("02 02:01");
-          }
+    Stage.run(stage -> {
+      Rollout rollout = Rollout.ofNightlyRun(stage, ONE_REPEAT, Reaction.OBEYS_INTERRUPT);
+      for (int i = 0; i < 3; i++) {
+        rollout.job.close();
+        rollout.startNext("02 02:01");
+      }
 
-          assertThat(stage.runs).hasSize(4).endsWith("02 02:00 #4");
-        });
+      assertThat(stage.runs).hasSize(4).endsWith("02 02:00 #4");
+    });
   }
 
   @Test
   void shutdownsUseNoRetry() {
-    Stage.run(
-        stage -> {
-          JobOptions options = ONE_REPEAT.withRetries(2, Duration.ZERO);
-          Rollout rollout = Rollout.ofNightlyRun(stage, options, Reaction.OBEYS_INTERRUPT);
-          for (int i = 0; i < 3; i++) {
-            rollout.shutDown("02 02:01");
-          }
+    Stage.run(stage -> {
+      JobOptions options = ONE_REPEAT.withRetries(2, Duration.ZERO);
+      Rollout rollout = Rollout.ofNightlyRun(stage, options, Reaction.OBEYS_INTERRUPT);
+      for (int i = 0; i < 3; i++) {
+        rollout.shutDown("02 02:01");
+      }
 
-          rollout.isFailing = true;
-          stage.pass(10);
+      rollout.isFailing = true;
+      stage.pass(10);
 
-          assertThat(stage.history()).filteredOn(line -> line.contains("FAILED")).hasSize(3);
-          assertThat(stage.runs).endsWith("02 02:00 #6");
-        });
+      assertThat(stage.history()).filteredOn(line -> line.contains("FAILED")).hasSize(3);
+      assertThat(stage.runs).endsWith("02 02:00 #6");
+    });
   }
 
   @ParameterizedTest
   @EnumSource
   void withoutRepeatsTheWorkNeverStartsTwice(Reaction reaction) {
-    Stage.run(
-        stage -> {
-          Rollout.ofNightlyRun(stage, JobOptions.DEFAULT.withRepeats(0), reaction)
-              .shutDown("02 02:01");
+    Stage.run(stage -> {
+      Rollout.ofNightlyRun(stage, JobOptions.DEFAULT.withRepeats(0), reaction).shutDown("02 02:01");
 
-          assertThat(stage.runs).containsExactly("02 02:00 #1");
-          assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF first");
-        });
+      assertThat(stage.runs).containsExactly("02 02:00 #1");
+      assertThat(stage.history()).containsExactly("02 02:00 CUT_OFF first");
+    });
   }
 
   @Test
   void shutdownsCountOnceTheNextTimeIsDue() {
-    Stage.run(
-        stage -> {
-          Rollout rollout = Rollout.ofNightlyRun(stage, ONE_REPEAT, Reaction.OBEYS_INTERRUPT);
-          rollout.shutDown("03 01:58");
-          rollout.shutDown("03 01:59");
-          rollout.shutDown("03 02:00");
-          rollout.shutDown("03 02:01");
-          assertThat(stage.runs).endsWith("02 02:00 #5");
+    Stage.run(stage -> {
+      Rollout rollout = Rollout.ofNightlyRun(stage, ONE_REPEAT, Reaction.OBEYS_INTERRUPT);
+      rollout.shutDown("03 01:58");
+      rollout.shutDown("03 01:59");
+      rollout.shutDown("03 02:00");
+      rollout.shutDown("03 02:01");
+      assertThat(stage.runs).endsWith("02 02:00 #5");
 
-          rollout.shutDown("03 02:02");
+      rollout.shutDown("03 02:02");
 
-          assertThat(stage.runs).endsWith("02 02:00 #5", "03 02:00 #1");
-        });
+      assertThat(stage.runs).endsWith("02 02:00 #5", "03 02:00 #1");
+    });
   }
 
   /** The stored next time of a paused job can be long past, and no run waits for it. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void withoutANextTimeShutdownsCountAfterADay(boolean isPaused) {
-    Stage.run(
-        stage -> {
-          Schedule schedule = isPaused ? NIGHTLY : Schedule.onDemand();
-          Rollout rollout = new Rollout(stage, schedule, ONE_REPEAT, Reaction.OBEYS_INTERRUPT);
-          if (isPaused) {
-            stage.job.pause();
-          }
-          stage.jumpTo("05 12:00");
-          stage.job.runNow();
-          stage.pass(5);
-          rollout.shutDown("06 11:58");
-          rollout.shutDown("06 11:59");
-          rollout.shutDown("06 12:01");
-          rollout.shutDown("06 12:02");
-          assertThat(stage.runs).endsWith("05 12:00 #5");
+    Stage.run(stage -> {
+      Schedule schedule = isPaused ? NIGHTLY : Schedule.onDemand();
+      Rollout rollout = new Rollout(stage, schedule, ONE_REPEAT, Reaction.OBEYS_INTERRUPT);
+      if (isPaused) {
+        stage.job.pause();
+      }
+      stage.jumpTo("05 12:00");
+      stage.job.runNow();
+      stage.pass(5);
+      rollout.shutDown("06 11:58");
+      rollout.shutDown("06 11:59");
+      rollout.shutDown("06 12:01");
+      rollout.shutDown("06 12:02");
+      assertThat(stage.runs).endsWith("05 12:00 #5");
 
-          rollout.shutDown("06 12:03");
+      rollout.shutDown("06 12:03");
 
-          assertThat(stage.runs).hasSize(5);
-        });
+      assertThat(stage.runs).hasSize(5);
+    });
   }
 }

@@ -85,10 +85,9 @@ final class Stage {
   List<String> history() throws InterruptedException {
     List<String> lines = new ArrayList<>();
     job.history()
-        .forEach(
-            line ->
-                lines.add(
-                    0, shortly(line.scheduledAt()) + " " + line.outcome() + " " + line.instance()));
+        .forEach(line ->
+            lines.add(
+                0, shortly(line.scheduledAt()) + " " + line.outcome() + " " + line.instance()));
     return lines;
   }
 

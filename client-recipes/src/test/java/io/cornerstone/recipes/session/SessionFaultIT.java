@@ -104,10 +104,9 @@ class SessionFaultIT {
     Session session = Session.open(client, TTL).join();
     CompletableFuture<LeaseState> early = new CompletableFuture<>();
     AtomicInteger removed = new AtomicInteger();
-    session.onEnded(
-        last -> {
-          throw new IllegalStateException("a listener of the test that throws");
-        });
+    session.onEnded(last -> {
+      throw new IllegalStateException("a listener of the test that throws");
+    });
     session.onEnded(early::complete);
     Registration registration = session.onEnded(last -> removed.incrementAndGet());
     registration.close();

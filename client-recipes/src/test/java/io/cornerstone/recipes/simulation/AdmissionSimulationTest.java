@@ -178,9 +178,8 @@ class AdmissionSimulationTest {
       world.await("the last waiters", () -> waiters.stream().allMatch(Waiter::isServed));
 
       admissions.check(world, cluster.newClient());
-      tokensByRevision.forEach(
-          (name, tokens) ->
-              assertThat(List.copyOf(tokens.values())).as("guarded writes: %s", name).isSorted());
+      tokensByRevision.forEach((name, tokens) ->
+          assertThat(List.copyOf(tokens.values())).as("guarded writes: %s", name).isSorted());
       if (!endsEarly) {
         assertThat(overlaps).isEmpty();
       }
@@ -189,13 +188,12 @@ class AdmissionSimulationTest {
     private void open(SimulatedProcess process, Client client) {
       var unused =
           Session.open(client, TTL)
-              .thenCompose(
-                  session -> {
-                    for (int i = 0; i < CALLERS; i++) {
-                      contend(process, session, queues.get(i % queues.size()));
-                    }
-                    return session.ended();
-                  })
+              .thenCompose(session -> {
+                for (int i = 0; i < CALLERS; i++) {
+                  contend(process, session, queues.get(i % queues.size()));
+                }
+                return session.ended();
+              })
               .whenComplete((end, failure) -> within(process, 100, () -> open(process, client)));
     }
 
@@ -247,14 +245,13 @@ class AdmissionSimulationTest {
           .guardedBy(hold)
           .then(Op.put("result", kind.name))
           .commit()
-          .thenAccept(
-              written -> {
-                if (written.succeeded() && kind.isExclusive()) {
-                  tokensByRevision
-                      .computeIfAbsent(kind.name, name -> new TreeMap<>())
-                      .put(written.revision(), hold.fencingToken());
-                }
-              });
+          .thenAccept(written -> {
+            if (written.succeeded() && kind.isExclusive()) {
+              tokensByRevision
+                  .computeIfAbsent(kind.name, name -> new TreeMap<>())
+                  .put(written.revision(), hold.fencingToken());
+            }
+          });
     }
 
     private void within(SimulatedProcess process, int millisMax, Runnable task) {

@@ -27,12 +27,11 @@ class CoordinatedDoubleBarrierSimulationTest {
 
   /** Each seed gets fields of its own. */
   private void simulate(Pair.Script script) {
-    Pair.run(
-        pair -> {
-          bertsEnd = new CompletableFuture<>();
-          failure = new IOException("the database is down");
-          script.run(pair);
-        });
+    Pair.run(pair -> {
+      bertsEnd = new CompletableFuture<>();
+      failure = new IOException("the database is down");
+      script.run(pair);
+    });
   }
 
   private static CompletableFuture<Void> run(
@@ -56,133 +55,126 @@ class CoordinatedDoubleBarrierSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {50, 190, 250, 800, 5_000})
   void theOthersLeaveSoonAfterTheLastMemberHasDied(int afterMillis) {
-    simulate(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          var unused = bertWorks(pair);
-          CoordinatedDoubleBarrier step = pair.anna.doubleBarrier("step", 2);
-          step.enter(WAIT);
-          var left = onThread(pair.anna, () -> step.leave(WAIT));
-          pair.world.advance(Duration.ofMillis(afterMillis));
-          assertThat(left).isNotDone();
+    simulate(pair -> {
+      RareDelays.switchOff(pair.world);
+      var unused = bertWorks(pair);
+      CoordinatedDoubleBarrier step = pair.anna.doubleBarrier("step", 2);
+      step.enter(WAIT);
+      var left = onThread(pair.anna, () -> step.leave(WAIT));
+      pair.world.advance(Duration.ofMillis(afterMillis));
+      assertThat(left).isNotDone();
 
-          pair.endSessionOf(pair.bert);
-          pair.world.advance(Duration.ofMillis(400));
+      pair.endSessionOf(pair.bert);
+      pair.world.advance(Duration.ofMillis(400));
 
-          assertThat(left).isCompleted();
-        });
+      assertThat(left).isCompleted();
+    });
   }
 
   @Test
   void aMemberWhoseWorkThrowsWaitsForTheOthers() {
-    simulate(
-        pair -> {
-          var bert = bertWorks(pair);
-          var anna = run(pair.anna, LONG, this::fail);
-          pair.world.advance(WAIT);
-          assertThat(anna).isNotDone();
-          bertsEnd.complete(null);
+    simulate(pair -> {
+      var bert = bertWorks(pair);
+      var anna = run(pair.anna, LONG, this::fail);
+      pair.world.advance(WAIT);
+      assertThat(anna).isNotDone();
+      bertsEnd.complete(null);
 
-          assertThat(failureOf(pair, anna)).isSameAs(failure).hasNoSuppressedExceptions();
-          pair.world.await(bert);
-          assertThat(pair.keys("step")).isZero();
-        });
+      assertThat(failureOf(pair, anna)).isSameAs(failure).hasNoSuppressedExceptions();
+      pair.world.await(bert);
+      assertThat(pair.keys("step")).isZero();
+    });
   }
 
   @Test
   void aTimeoutDoesNotHideTheExceptionOfTheWork() {
-    simulate(
-        pair -> {
-          var unused = bertWorks(pair);
-          assertThat(failureOf(pair, run(pair.anna, WAIT, this::fail))).isSameAs(failure);
-          assertThat(failure.getSuppressed()).singleElement().isInstanceOf(TimeoutException.class);
-          bertsEnd.complete(null);
-        });
+    simulate(pair -> {
+      var unused = bertWorks(pair);
+      assertThat(failureOf(pair, run(pair.anna, WAIT, this::fail))).isSameAs(failure);
+      assertThat(failure.getSuppressed()).singleElement().isInstanceOf(TimeoutException.class);
+      bertsEnd.complete(null);
+    });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void anInterruptedMemberLeavesWithoutWaiting(boolean keepsFlag) {
-    simulate(
-        pair -> {
-          var bert = bertWorks(pair);
-          Exception thrown = keepsFlag ? failure : new InterruptedException();
-          CoordinatedDoubleBarrier.Work<Exception> work =
+    simulate(pair -> {
+      var bert = bertWorks(pair);
+      Exception thrown = keepsFlag ? failure : new InterruptedException();
+      CoordinatedDoubleBarrier.Work<Exception> work =
+          () -> {
+            if (keepsFlag) {
+              Thread.currentThread().interrupt();
+            }
+            throw thrown;
+          };
+      var anna =
+          onThread(
+              pair.anna,
               () -> {
-                if (keepsFlag) {
-                  Thread.currentThread().interrupt();
-                }
-                throw thrown;
-              };
-          var anna =
-              onThread(
-                  pair.anna,
-                  () -> {
-                    assertThatThrownBy(() -> pair.anna.doubleBarrier("step", 2).run(LONG, work))
-                        .isSameAs(thrown);
-                    assertThat(Thread.interrupted()).isEqualTo(keepsFlag);
-                  });
-          pair.world.advance(SECOND);
-          assertThat(anna).isCompleted();
-          bertsEnd.complete(null);
-          pair.world.await(bert);
-          assertThat(pair.keys("step")).isZero();
-        });
+                assertThatThrownBy(() -> pair.anna.doubleBarrier("step", 2).run(LONG, work))
+                    .isSameAs(thrown);
+                assertThat(Thread.interrupted()).isEqualTo(keepsFlag);
+              });
+      pair.world.advance(SECOND);
+      assertThat(anna).isCompleted();
+      bertsEnd.complete(null);
+      pair.world.await(bert);
+      assertThat(pair.keys("step")).isZero();
+    });
   }
 
   @Test
   void leaveThrowsOnlyOnANewObjectWhileAnotherIsInside() {
-    simulate(
-        pair -> {
-          CoordinatedDoubleBarrier late = pair.anna.doubleBarrier("step", 2);
-          assertThatThrownBy(() -> late.enter(SECOND)).isInstanceOf(TimeoutException.class);
-          CoordinatedDoubleBarrier done = pair.anna.doubleBarrier("step", 1);
-          done.run(WAIT, () -> {});
-          CoordinatedDoubleBarrier inside = pair.anna.doubleBarrier("step", 1);
-          inside.enter(WAIT);
+    simulate(pair -> {
+      CoordinatedDoubleBarrier late = pair.anna.doubleBarrier("step", 2);
+      assertThatThrownBy(() -> late.enter(SECOND)).isInstanceOf(TimeoutException.class);
+      CoordinatedDoubleBarrier done = pair.anna.doubleBarrier("step", 1);
+      done.run(WAIT, () -> {});
+      CoordinatedDoubleBarrier inside = pair.anna.doubleBarrier("step", 1);
+      inside.enter(WAIT);
 
-          assertThatThrownBy(() -> pair.anna.doubleBarrier("step", 1).leave(WAIT))
-              .isInstanceOf(IllegalStateException.class)
-              .hasMessageContaining("call leave on the object that has entered");
-          late.leave(WAIT);
-          done.leave(WAIT);
-          pair.anna.doubleBarrier("other", 1).leave(WAIT);
-          pair.bert.doubleBarrier("step", 1).leave(WAIT);
-          inside.leave(WAIT);
-          pair.anna.doubleBarrier("step", 1).leave(WAIT);
-          assertThat(pair.keys("step")).isZero();
-        });
+      assertThatThrownBy(() -> pair.anna.doubleBarrier("step", 1).leave(WAIT))
+          .isInstanceOf(IllegalStateException.class)
+          .hasMessageContaining("call leave on the object that has entered");
+      late.leave(WAIT);
+      done.leave(WAIT);
+      pair.anna.doubleBarrier("other", 1).leave(WAIT);
+      pair.bert.doubleBarrier("step", 1).leave(WAIT);
+      inside.leave(WAIT);
+      pair.anna.doubleBarrier("step", 1).leave(WAIT);
+      assertThat(pair.keys("step")).isZero();
+    });
   }
 
   @Test
   void bothMembersAreToldOfAnOutageLongerThanTheTtl() {
-    simulate(
-        pair -> {
-          var bert = bertWorks(pair);
-          var anna = run(pair.anna, LONG, () -> {});
-          pair.world.advance(SECOND);
-          pair.cluster.members().get(0).stop();
-          pair.world.advance(WAIT);
-          pair.cluster.members().get(0).restart();
+    simulate(pair -> {
+      var bert = bertWorks(pair);
+      var anna = run(pair.anna, LONG, () -> {});
+      pair.world.advance(SECOND);
+      pair.cluster.members().get(0).stop();
+      pair.world.advance(WAIT);
+      pair.cluster.members().get(0).restart();
 
-          assertThat(failureOf(pair, anna)).isInstanceOf(HoldLostException.class);
-          bertsEnd.complete(null);
-          assertThat(failureOf(pair, bert)).isInstanceOf(HoldLostException.class);
-        });
+      assertThat(failureOf(pair, anna)).isInstanceOf(HoldLostException.class);
+      bertsEnd.complete(null);
+      assertThat(failureOf(pair, bert)).isInstanceOf(HoldLostException.class);
+    });
   }
 
   @Test
   void onlyTheMemberWhoseLeaseWasRevokedIsToldEvenBeforeItsNextRenewal() {
-    simulate(
-        pair -> {
-          var bert = bertWorks(pair);
-          var anna = run(pair.anna, LONG, () -> {});
-          pair.world.advance(SECOND);
-          pair.endSessionOf(pair.bert);
-          bertsEnd.complete(null);
+    simulate(pair -> {
+      var bert = bertWorks(pair);
+      var anna = run(pair.anna, LONG, () -> {});
+      pair.world.advance(SECOND);
+      pair.endSessionOf(pair.bert);
+      bertsEnd.complete(null);
 
-          assertThat(failureOf(pair, bert)).isInstanceOf(HoldLostException.class);
-          pair.world.await(anna);
-        });
+      assertThat(failureOf(pair, bert)).isInstanceOf(HoldLostException.class);
+      pair.world.await(anna);
+    });
   }
 }

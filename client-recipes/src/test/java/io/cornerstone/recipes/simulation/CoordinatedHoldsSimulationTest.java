@@ -146,13 +146,12 @@ class CoordinatedHoldsSimulationTest {
                     sleep(coordinator, SECOND);
                   }
                 })
-            .exceptionally(
-                failure -> {
-                  if (!(failure instanceof InterruptedException)) {
-                    FAILURES.add(failure);
-                  }
-                  return null;
-                });
+            .exceptionally(failure -> {
+              if (!(failure instanceof InterruptedException)) {
+                FAILURES.add(failure);
+              }
+              return null;
+            });
   }
 
   private static void leadInTurns(Ledger ledger, Coordinator coordinator, String instance) {

@@ -26,51 +26,48 @@ class DowngradeSimulationTest {
 
   @Test
   void waitingReadersAreAdmittedAndWritersAreNot() {
-    Pair.run(
-        pair -> {
-          ReadWriteLock lock = writingAndReading(pair);
-          List<CompletableFuture<Void>> readers = new ArrayList<>();
-          for (Coordinator one : List.of(pair.anna, pair.bert)) {
-            readers.add(onThread(one, () -> one.readWriteLock("a").read().run(WAIT, hold -> {})));
-          }
-          pair.world.advance(SECOND);
-          CompletableFuture<Void> writer =
-              onThread(pair.anna, () -> pair.anna.readWriteLock("a").write().run(WAIT, hold -> {}));
-          pair.world.advance(SECOND);
-          assertThat(readers).noneMatch(CompletableFuture::isDone);
+    Pair.run(pair -> {
+      ReadWriteLock lock = writingAndReading(pair);
+      List<CompletableFuture<Void>> readers = new ArrayList<>();
+      for (Coordinator one : List.of(pair.anna, pair.bert)) {
+        readers.add(onThread(one, () -> one.readWriteLock("a").read().run(WAIT, hold -> {})));
+      }
+      pair.world.advance(SECOND);
+      CompletableFuture<Void> writer =
+          onThread(pair.anna, () -> pair.anna.readWriteLock("a").write().run(WAIT, hold -> {}));
+      pair.world.advance(SECOND);
+      assertThat(readers).noneMatch(CompletableFuture::isDone);
 
-          lock.writeLock().unlock();
+      lock.writeLock().unlock();
 
-          readers.forEach(pair.world::await);
-          assertThat(lock.writeLock().tryLock()).isFalse();
-          pair.world.advance(SECOND);
-          assertThat(writer).isNotDone();
-          lock.readLock().unlock();
-          pair.world.await(writer);
-          assertThat(lock.writeLock().tryLock()).isTrue();
-        });
+      readers.forEach(pair.world::await);
+      assertThat(lock.writeLock().tryLock()).isFalse();
+      pair.world.advance(SECOND);
+      assertThat(writer).isNotDone();
+      lock.readLock().unlock();
+      pair.world.await(writer);
+      assertThat(lock.writeLock().tryLock()).isTrue();
+    });
   }
 
   @Test
   void aWriterThatStopsReadingStillWrites() {
-    Pair.run(
-        pair -> {
-          writingAndReading(pair).readLock().unlock();
+    Pair.run(pair -> {
+      writingAndReading(pair).readLock().unlock();
 
-          assertThat(isFree(pair.bert.readWriteLock("a").read())).isFalse();
-        });
+      assertThat(isFree(pair.bert.readWriteLock("a").read())).isFalse();
+    });
   }
 
   @Test
   void bothUnlocksReportALoss() {
-    Pair.run(
-        pair -> {
-          ReadWriteLock lock = writingAndReading(pair);
-          pair.endSessionOf(pair.anna);
+    Pair.run(pair -> {
+      ReadWriteLock lock = writingAndReading(pair);
+      pair.endSessionOf(pair.anna);
 
-          assertThatThrownBy(lock.writeLock()::unlock).isInstanceOf(HoldLostException.class);
-          assertThatThrownBy(lock.readLock()::unlock).isInstanceOf(HoldLostException.class);
-          pair.anna.readWriteLock("a").write().run(WAIT, hold -> {});
-        });
+      assertThatThrownBy(lock.writeLock()::unlock).isInstanceOf(HoldLostException.class);
+      assertThatThrownBy(lock.readLock()::unlock).isInstanceOf(HoldLostException.class);
+      pair.anna.readWriteLock("a").write().run(WAIT, hold -> {});
+    });
   }
 }

@@ -63,14 +63,13 @@ class EagerContendersSimulationTest {
     void open(SimulatedProcess process, Client client) {
       var unused =
           Session.open(client, Duration.ofSeconds(5))
-              .whenComplete(
-                  (session, failure) ->
-                      later(
-                          process,
-                          100,
-                          failure == null
-                              ? () -> contend(process, session)
-                              : () -> open(process, client)));
+              .whenComplete((session, failure) ->
+                  later(
+                      process,
+                      100,
+                      failure == null
+                          ? () -> contend(process, session)
+                          : () -> open(process, client)));
     }
 
     private void contend(SimulatedProcess process, Session session) {
@@ -94,15 +93,14 @@ class EagerContendersSimulationTest {
           .guardedBy(hold)
           .then(Op.get(KeyRange.prefix("job/")))
           .commit()
-          .thenAccept(
-              seen -> {
-                if (seen.succeeded()) {
-                  rounds++;
-                  seen.get(0).kvs().stream()
-                      .filter(kv -> kv.createRevision() < hold.fencingToken())
-                      .forEach(overtaken::add);
-                }
-              })
+          .thenAccept(seen -> {
+            if (seen.succeeded()) {
+              rounds++;
+              seen.get(0).kvs().stream()
+                  .filter(kv -> kv.createRevision() < hold.fencingToken())
+                  .forEach(overtaken::add);
+            }
+          })
           .handle((done, failure) -> hold)
           .thenCompose(Hold::release);
     }

@@ -87,256 +87,241 @@ class GivingWaySimulationTest {
   @ParameterizedTest
   @CsvSource({"1, 1", "3, 1", "3, 3"})
   void transfersGoOnBesideInstancesThatNest(int nesting, int joint) {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          Bank bank = new Bank(pair);
-          Duration start = now(pair);
-          long revision = pair.revision();
-          List<CompletableFuture<Void>> callers = new ArrayList<>();
-          for (int i = 0; i < nesting + joint; i++) {
-            Coordinator one = bank.instance();
-            // The application sorts its accounts by number, which is not the order of the names.
-            callers.add(
-                repeat(
-                    one,
-                    12,
-                    i < nesting
-                        ? () -> bank.nested(one, "9", "10")
-                        : () -> bank.together(one, "9", "10")));
-          }
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      Bank bank = new Bank(pair);
+      Duration start = now(pair);
+      long revision = pair.revision();
+      List<CompletableFuture<Void>> callers = new ArrayList<>();
+      for (int i = 0; i < nesting + joint; i++) {
+        Coordinator one = bank.instance();
+        // The application sorts its accounts by number, which is not the order of the names.
+        callers.add(
+            repeat(
+                one,
+                12,
+                i < nesting
+                    ? () -> bank.nested(one, "9", "10")
+                    : () -> bank.together(one, "9", "10")));
+      }
 
-          callers.forEach(pair.world::await);
+      callers.forEach(pair.world::await);
 
-          assertThat(now(pair).minus(start).dividedBy(bank.transfers))
-              .isLessThan(WORK.multipliedBy(20));
-          assertThat((pair.revision() - revision) / bank.transfers)
-              .isLessThanOrEqualTo(4 + 2L * joint);
-        });
+      assertThat(now(pair).minus(start).dividedBy(bank.transfers))
+          .isLessThan(WORK.multipliedBy(20));
+      assertThat((pair.revision() - revision) / bank.transfers).isLessThanOrEqualTo(4 + 2L * joint);
+    });
   }
 
   @Test
   void transfersBetweenRandomAccountsAllFinish() {
-    Pair.run(
-        pair -> {
-          Bank bank = new Bank(pair);
-          var random = Environment.of(pair.admin).random();
-          List<CompletableFuture<Void>> callers = new ArrayList<>();
-          for (Coordinator one :
-              List.of(pair.anna, pair.anna, pair.bert, pair.bert, bank.instance())) {
-            callers.add(
-                repeat(
-                    one,
-                    10,
-                    () -> {
-                      int low = random.nextInt(3);
-                      int high = random.nextInt(low + 1, 4);
-                      if (random.nextBoolean()) {
-                        bank.nested(one, "n" + low, "n" + high);
-                      } else {
-                        bank.together(one, "n" + high, "n" + low);
-                      }
-                    }));
-          }
-
-          callers.forEach(pair.world::await);
-
-          assertThat(pair.keys("n")).isZero();
-        });
-  }
-
-  /** Here most cycles pass through several requests, and independent waiters are in between. */
-  @Test
-  void manyThreadsThatShareFewAccountsDoNotStallLongerAndLonger() {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          Bank bank = new Bank(pair);
-          Duration start = now(pair);
-          var random = Environment.of(pair.admin).random();
-          List<CompletableFuture<Void>> callers = new ArrayList<>();
-          for (Coordinator one : List.of(pair.anna, pair.bert, bank.instance(), bank.instance())) {
-            Pair.Step transfer =
+    Pair.run(pair -> {
+      Bank bank = new Bank(pair);
+      var random = Environment.of(pair.admin).random();
+      List<CompletableFuture<Void>> callers = new ArrayList<>();
+      for (Coordinator one : List.of(pair.anna, pair.anna, pair.bert, pair.bert, bank.instance())) {
+        callers.add(
+            repeat(
+                one,
+                10,
                 () -> {
                   int low = random.nextInt(3);
                   int high = random.nextInt(low + 1, 4);
                   if (random.nextBoolean()) {
                     bank.nested(one, "n" + low, "n" + high);
                   } else {
-                    bank.together(one, "n" + low, "n" + high);
+                    bank.together(one, "n" + high, "n" + low);
                   }
-                };
-            for (int thread = 0; thread < 3; thread++) {
-              callers.add(repeat(one, 8, transfer));
-            }
-          }
+                }));
+      }
 
-          callers.forEach(pair.world::await);
+      callers.forEach(pair.world::await);
 
-          assertThat(now(pair).minus(start)).isLessThan(SECOND.multipliedBy(40));
-        });
+      assertThat(pair.keys("n")).isZero();
+    });
+  }
+
+  /** Here most cycles pass through several requests, and independent waiters are in between. */
+  @Test
+  void manyThreadsThatShareFewAccountsDoNotStallLongerAndLonger() {
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      Bank bank = new Bank(pair);
+      Duration start = now(pair);
+      var random = Environment.of(pair.admin).random();
+      List<CompletableFuture<Void>> callers = new ArrayList<>();
+      for (Coordinator one : List.of(pair.anna, pair.bert, bank.instance(), bank.instance())) {
+        Pair.Step transfer =
+            () -> {
+              int low = random.nextInt(3);
+              int high = random.nextInt(low + 1, 4);
+              if (random.nextBoolean()) {
+                bank.nested(one, "n" + low, "n" + high);
+              } else {
+                bank.together(one, "n" + low, "n" + high);
+              }
+            };
+        for (int thread = 0; thread < 3; thread++) {
+          callers.add(repeat(one, 8, transfer));
+        }
+      }
+
+      callers.forEach(pair.world::await);
+
+      assertThat(now(pair).minus(start)).isLessThan(SECOND.multipliedBy(40));
+    });
   }
 
   @Test
   void aCycleThroughANameThatTheRequestDoesNotWantEndsToo() {
-    Pair.run(
-        pair -> {
-          Bank bank = new Bank(pair);
-          Coordinator carl = bank.instance();
-          CoordinatedHold a = pair.anna.lock("a").acquire(WAIT);
-          CoordinatedHold b = pair.bert.lock("b").acquire(WAIT);
-          var joint = onThread(carl, () -> bank.together(carl, "a", "c"));
-          var ofAnna = onThread(pair.anna, () -> pair.anna.lock("b").run(WAIT, hold -> a.close()));
-          pair.world.advance(SECOND.multipliedBy(10));
+    Pair.run(pair -> {
+      Bank bank = new Bank(pair);
+      Coordinator carl = bank.instance();
+      CoordinatedHold a = pair.anna.lock("a").acquire(WAIT);
+      CoordinatedHold b = pair.bert.lock("b").acquire(WAIT);
+      var joint = onThread(carl, () -> bank.together(carl, "a", "c"));
+      var ofAnna = onThread(pair.anna, () -> pair.anna.lock("b").run(WAIT, hold -> a.close()));
+      pair.world.advance(SECOND.multipliedBy(10));
 
-          pair.bert.lock("c").run(SECOND.multipliedBy(4), hold -> b.close());
+      pair.bert.lock("c").run(SECOND.multipliedBy(4), hold -> b.close());
 
-          List.of(ofAnna, joint).forEach(pair.world::await);
-          assertThat(bank.transfers).isOne();
-        });
+      List.of(ofAnna, joint).forEach(pair.world::await);
+      assertThat(bank.transfers).isOne();
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {50, 2_000})
   void threadsThatOnlySeemToNestDoNotStarveTheRequest(int holdMillis) {
-    Pair.run(
-        pair -> {
-          Bank bank = new Bank(pair);
-          Duration time = Duration.ofMillis(holdMillis);
-          for (String name : List.of("a", "b")) {
-            var unused =
-                repeat(
-                    pair.anna,
-                    1_000,
-                    () -> bank.under(pair.anna, List.of(name), () -> sleep(pair.anna, time)));
-            pair.world.advance(time.dividedBy(2));
-          }
-          Duration start = now(pair);
+    Pair.run(pair -> {
+      Bank bank = new Bank(pair);
+      Duration time = Duration.ofMillis(holdMillis);
+      for (String name : List.of("a", "b")) {
+        var unused =
+            repeat(
+                pair.anna,
+                1_000,
+                () -> bank.under(pair.anna, List.of(name), () -> sleep(pair.anna, time)));
+        pair.world.advance(time.dividedBy(2));
+      }
+      Duration start = now(pair);
 
-          bank.together(pair.bert, "a", "b");
+      bank.together(pair.bert, "a", "b");
 
-          assertThat(now(pair).minus(start)).isLessThan(time.multipliedBy(3).plus(SECOND));
-        });
+      assertThat(now(pair).minus(start)).isLessThan(time.multipliedBy(3).plus(SECOND));
+    });
   }
 
   @Test
   void anEarlierCycleDoesNotStarveTheRequestBehindOtherProcesses() {
-    Pair.run(
-        pair -> {
-          Bank bank = new Bank(pair);
-          CoordinatedHold held = pair.anna.lock("a").acquire(WAIT);
-          var stalled = onThread(pair.bert, () -> bank.together(pair.bert, "a", "b"));
-          pair.world.advance(WORK.multipliedBy(10));
-          pair.anna.lock("b").run(WAIT, hold -> held.close());
-          pair.world.await(stalled);
-          Duration time = WORK.multipliedBy(10);
-          for (String name : List.of("a", "b")) {
-            for (int i = 0; i < (name.equals("a") ? 30 : 1); i++) {
-              Coordinator one = bank.instance();
-              var unused =
-                  repeat(one, 1_000, () -> bank.under(one, List.of(name), () -> sleep(one, time)));
-            }
-          }
-          pair.world.advance(SECOND);
-          Duration start = now(pair);
+    Pair.run(pair -> {
+      Bank bank = new Bank(pair);
+      CoordinatedHold held = pair.anna.lock("a").acquire(WAIT);
+      var stalled = onThread(pair.bert, () -> bank.together(pair.bert, "a", "b"));
+      pair.world.advance(WORK.multipliedBy(10));
+      pair.anna.lock("b").run(WAIT, hold -> held.close());
+      pair.world.await(stalled);
+      Duration time = WORK.multipliedBy(10);
+      for (String name : List.of("a", "b")) {
+        for (int i = 0; i < (name.equals("a") ? 30 : 1); i++) {
+          Coordinator one = bank.instance();
+          var unused =
+              repeat(one, 1_000, () -> bank.under(one, List.of(name), () -> sleep(one, time)));
+        }
+      }
+      pair.world.advance(SECOND);
+      Duration start = now(pair);
 
-          bank.together(pair.bert, "a", "b");
+      bank.together(pair.bert, "a", "b");
 
-          // One turn of the queue takes about three seconds.
-          assertThat(now(pair).minus(start)).isLessThan(SECOND.multipliedBy(8));
-        });
+      // One turn of the queue takes about three seconds.
+      assertThat(now(pair).minus(start)).isLessThan(SECOND.multipliedBy(8));
+    });
   }
 
   @Test
   void shortHoldsThatDoNotNestCostNoRequestItsPlace() {
-    Pair.run(
-        pair -> {
-          Bank bank = new Bank(pair);
-          long revision = pair.revision();
-          List<CompletableFuture<Void>> callers = new ArrayList<>();
-          for (Coordinator one : List.of(pair.anna, pair.bert)) {
-            for (String name : List.of("a", "b")) {
-              Duration time = WORK.multipliedBy(name.equals("a") ? 20 : 3);
-              callers.add(
-                  repeat(one, 8, () -> bank.under(one, List.of(name), () -> sleep(one, time))));
-            }
-          }
-          Coordinator carl = bank.instance();
-          callers.add(repeat(carl, 8, () -> bank.together(carl, "a", "b")));
+    Pair.run(pair -> {
+      Bank bank = new Bank(pair);
+      long revision = pair.revision();
+      List<CompletableFuture<Void>> callers = new ArrayList<>();
+      for (Coordinator one : List.of(pair.anna, pair.bert)) {
+        for (String name : List.of("a", "b")) {
+          Duration time = WORK.multipliedBy(name.equals("a") ? 20 : 3);
+          callers.add(repeat(one, 8, () -> bank.under(one, List.of(name), () -> sleep(one, time))));
+        }
+      }
+      Coordinator carl = bank.instance();
+      callers.add(repeat(carl, 8, () -> bank.together(carl, "a", "b")));
 
-          callers.forEach(pair.world::await);
+      callers.forEach(pair.world::await);
 
-          assertThat(pair.revision() - revision).isEqualTo(2L * 8 * callers.size());
-        });
+      assertThat(pair.revision() - revision).isEqualTo(2L * 8 * callers.size());
+    });
   }
 
   /** Processes of other releases read the end of this value, so it must not change. */
   @Test
   void theValueOfEachKeyIsAFormat() {
-    Pair.run(
-        pair -> {
-          try (CoordinatedHold held = pair.anna.locks("n1", "n2").acquire(WAIT)) {
-            assertThat(pair.world.await(pair.admin.kv().get(KeyRange.prefix("n1/"))).kvs())
-                .hasSize(1)
-                .allMatch(kv -> kv.createRevision() == held.fencingToken())
-                .allMatch(ContenderNames::isOneOfSeveral)
-                .extracting(kv -> kv.value().utf8())
-                .containsOnly("anna, together with other names");
-          }
-        });
+    Pair.run(pair -> {
+      try (CoordinatedHold held = pair.anna.locks("n1", "n2").acquire(WAIT)) {
+        assertThat(pair.world.await(pair.admin.kv().get(KeyRange.prefix("n1/"))).kvs())
+            .hasSize(1)
+            .allMatch(kv -> kv.createRevision() == held.fencingToken())
+            .allMatch(ContenderNames::isOneOfSeveral)
+            .extracting(kv -> kv.value().utf8())
+            .containsOnly("anna, together with other names");
+      }
+    });
   }
 
   @Test
   void requestsThatWaitForTheSameHolderKeepTheirPlaces() {
-    Pair.run(
-        pair -> {
-          Bank bank = new Bank(pair);
-          CoordinatedHold held = pair.anna.lock("a").acquire(WAIT);
-          long revision = pair.revision();
-          var first = onThread(pair.bert, () -> bank.together(pair.bert, "a", "b"));
-          var second = onThread(pair.anna, () -> bank.together(pair.anna, "b", "a"));
+    Pair.run(pair -> {
+      Bank bank = new Bank(pair);
+      CoordinatedHold held = pair.anna.lock("a").acquire(WAIT);
+      long revision = pair.revision();
+      var first = onThread(pair.bert, () -> bank.together(pair.bert, "a", "b"));
+      var second = onThread(pair.anna, () -> bank.together(pair.anna, "b", "a"));
 
-          pair.world.advance(SECOND.multipliedBy(20));
+      pair.world.advance(SECOND.multipliedBy(20));
 
-          assertThat(pair.revision()).isEqualTo(revision + 2);
-          held.close();
-          List.of(first, second).forEach(pair.world::await);
-        });
+      assertThat(pair.revision()).isEqualTo(revision + 2);
+      held.close();
+      List.of(first, second).forEach(pair.world::await);
+    });
   }
 
   @Test
   void requestsForSeveralNamesKeepTheirOrderBehindAHoldOfSeconds() {
-    Pair.run(
-        pair -> {
-          CoordinatedHold held = pair.anna.locks("a", "c").acquire(WAIT);
-          var first = onThread(pair.bert, () -> pair.bert.locks("a", "b").run(hold -> {}));
-          pair.world.advance(SECOND);
-          var second =
-              onThread(pair.anna, () -> pair.anna.locks("b", "d").run(hold -> held.close()));
+    Pair.run(pair -> {
+      CoordinatedHold held = pair.anna.locks("a", "c").acquire(WAIT);
+      var first = onThread(pair.bert, () -> pair.bert.locks("a", "b").run(hold -> {}));
+      pair.world.advance(SECOND);
+      var second = onThread(pair.anna, () -> pair.anna.locks("b", "d").run(hold -> held.close()));
 
-          pair.world.advance(SECOND.multipliedBy(2));
+      pair.world.advance(SECOND.multipliedBy(2));
 
-          assertThat(pair.world.await(pair.admin.kv().get(KeyRange.prefix("b/"))).kvs())
-              .extracting(kv -> kv.createRevision() - held.fencingToken())
-              .containsExactlyInAnyOrder(1L, 2L);
-          List.of(first, second).forEach(pair.world::await); // This is a cycle, which still ends.
-        });
+      assertThat(pair.world.await(pair.admin.kv().get(KeyRange.prefix("b/"))).kvs())
+          .extracting(kv -> kv.createRevision() - held.fencingToken())
+          .containsExactlyInAnyOrder(1L, 2L);
+      List.of(first, second).forEach(pair.world::await); // This is a cycle, which still ends.
+    });
   }
 
   @Test
   void requestsThatGiveWayToEachOtherDoSoLessAndLess() {
-    Pair.run(
-        pair -> {
-          CoordinatedHold held = pair.anna.locks("a", "c").acquire(WAIT);
-          long revision = pair.revision();
-          var first = onThread(pair.bert, () -> pair.bert.locks("a", "b").run(hold -> {}));
-          var second = onThread(pair.bert, () -> pair.bert.locks("b", "c").run(hold -> {}));
+    Pair.run(pair -> {
+      CoordinatedHold held = pair.anna.locks("a", "c").acquire(WAIT);
+      long revision = pair.revision();
+      var first = onThread(pair.bert, () -> pair.bert.locks("a", "b").run(hold -> {}));
+      var second = onThread(pair.bert, () -> pair.bert.locks("b", "c").run(hold -> {}));
 
-          pair.world.advance(Duration.ofMinutes(2));
+      pair.world.advance(Duration.ofMinutes(2));
 
-          assertThat(pair.revision() - revision).isLessThan(80);
-          held.close();
-          List.of(first, second).forEach(pair.world::await);
-        });
+      assertThat(pair.revision() - revision).isLessThan(80);
+      held.close();
+      List.of(first, second).forEach(pair.world::await);
+    });
   }
 }

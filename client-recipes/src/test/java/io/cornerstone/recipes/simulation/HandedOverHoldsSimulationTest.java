@@ -26,11 +26,10 @@ class HandedOverHoldsSimulationTest {
 
   /** A rare delay would turn a short wait into a long one. */
   private static void run(Pair.Script script) {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          script.run(pair);
-        });
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      script.run(pair);
+    });
   }
 
   private static CoordinatedHold acquire(Pair pair, String name) throws Exception {
@@ -87,122 +86,113 @@ class HandedOverHoldsSimulationTest {
 
   @Test
   void aThreadThatHasHandedOverNotesOnlyItsOtherKindsOfHolds() {
-    run(
-        pair -> {
-          handOver(pair, acquire(pair, "a"));
+    run(pair -> {
+      handOver(pair, acquire(pair, "a"));
 
-          assertNotesNoFurtherHold(pair);
-          pair.anna
-              .lock("b")
-              .run(WAIT, hold -> assertThat(notesOfAWait(pair)).containsExactly(List.of("b")));
-        });
+      assertNotesNoFurtherHold(pair);
+      pair.anna
+          .lock("b")
+          .run(WAIT, hold -> assertThat(notesOfAWait(pair)).containsExactly(List.of("b")));
+    });
   }
 
   @Test
   void aHoldThatStaysOpenThroughALongWaitIsNotedAndSoAreLaterOnes() {
-    run(
-        pair -> {
-          handOver(pair, acquire(pair, "a"));
-          CoordinatedHold outer = acquire(pair, "outer");
+    run(pair -> {
+      handOver(pair, acquire(pair, "a"));
+      CoordinatedHold outer = acquire(pair, "outer");
 
-          assertThat(notesOfAWait(pair, LONG_WAIT)).containsExactly(List.of("outer"));
-          handOver(pair, outer);
-          assertNotesAFurtherHold(pair);
-        });
+      assertThat(notesOfAWait(pair, LONG_WAIT)).containsExactly(List.of("outer"));
+      handOver(pair, outer);
+      assertNotesAFurtherHold(pair);
+    });
   }
 
   @Test
   void aLongWaitIsNoNestingIfItOutlastsTheHoldOrIsForThatLock() {
-    run(
-        pair -> {
-          handOver(pair, acquire(pair, "a"));
-          var worker = closeLater(pair, acquire(pair, "a"), SHORT_WAIT);
-          assertThat(notesOfAWait(pair, LONG_WAIT)).isEmpty();
-          pair.world.await(worker);
-          worker = closeLater(pair, acquire(pair, "a"), LONG_WAIT);
-          acquire(pair, "b").close();
-          acquire(pair, "a").close();
-          pair.world.await(worker);
+    run(pair -> {
+      handOver(pair, acquire(pair, "a"));
+      var worker = closeLater(pair, acquire(pair, "a"), SHORT_WAIT);
+      assertThat(notesOfAWait(pair, LONG_WAIT)).isEmpty();
+      pair.world.await(worker);
+      worker = closeLater(pair, acquire(pair, "a"), LONG_WAIT);
+      acquire(pair, "b").close();
+      acquire(pair, "a").close();
+      pair.world.await(worker);
 
-          assertNotesNoFurtherHold(pair);
-        });
+      assertNotesNoFurtherHold(pair);
+    });
   }
 
   @Test
   void theHabitBelongsToOneThreadAndOutlastsItsSession() {
-    run(
-        pair -> {
-          handOver(pair, acquire(pair, "a"));
-          pair.endSessionOf(pair.anna);
-          pair.world.advance(WAIT);
+    run(pair -> {
+      handOver(pair, acquire(pair, "a"));
+      pair.endSessionOf(pair.anna);
+      pair.world.advance(WAIT);
 
-          var unused = acquire(pair, "a");
-          assertThat(notesOfAWait(pair)).isEmpty();
-          pair.world.await(onThread(pair.anna, () -> assertNotesAFurtherHold(pair)));
-        });
+      var unused = acquire(pair, "a");
+      assertThat(notesOfAWait(pair)).isEmpty();
+      pair.world.await(onThread(pair.anna, () -> assertNotesAFurtherHold(pair)));
+    });
   }
 
   @Test
   void aThreadThatHasNestedGoesOnNotingAfterAHandOver() {
-    run(
-        pair -> {
-          nest(pair);
-          handOver(pair, acquire(pair, "a"));
+    run(pair -> {
+      nest(pair);
+      handOver(pair, acquire(pair, "a"));
 
-          assertNotesAFurtherHold(pair);
-        });
+      assertNotesAFurtherHold(pair);
+    });
   }
 
   @Test
   void aThreadThatHasHandedOverNotesAgainAfterItsFirstNesting() {
-    run(
-        pair -> {
-          handOver(pair, acquire(pair, "a"));
-          nest(pair);
+    run(pair -> {
+      handOver(pair, acquire(pair, "a"));
+      nest(pair);
 
-          assertNotesAFurtherHold(pair);
-        });
+      assertNotesAFurtherHold(pair);
+    });
   }
 
   @Test
   void anOwnReleaseIsNoNestingWithoutARequestForAnotherLock() {
-    run(
-        pair -> {
-          CoordinatedHold earlier = acquire(pair, "a");
-          CoordinatedHold rejected = acquire(pair, "b");
-          assertThatThrownBy(() -> pair.anna.lock("b").acquire(SHORT_WAIT))
-              .isInstanceOf(TimeoutException.class);
-          rejected.close();
-          handOver(pair, earlier);
+    run(pair -> {
+      CoordinatedHold earlier = acquire(pair, "a");
+      CoordinatedHold rejected = acquire(pair, "b");
+      assertThatThrownBy(() -> pair.anna.lock("b").acquire(SHORT_WAIT))
+          .isInstanceOf(TimeoutException.class);
+      rejected.close();
+      handOver(pair, earlier);
 
-          assertNotesNoFurtherHold(pair);
-        });
+      assertNotesNoFurtherHold(pair);
+    });
   }
 
   @Test
   void onlyTheFirstReleaseOfAHoldCounts() {
-    run(
-        pair -> {
-          CoordinatedHold hold = acquire(pair, "a");
-          acquire(pair, "b").close();
-          handOver(pair, hold);
-          hold.close();
+    run(pair -> {
+      CoordinatedHold hold = acquire(pair, "a");
+      acquire(pair, "b").close();
+      handOver(pair, hold);
+      hold.close();
 
-          assertNotesNoFurtherHold(pair);
-        });
+      assertNotesNoFurtherHold(pair);
+    });
   }
 
   @Test
   void anOwnReleaseALossAndAPermitAreNoHandOver() {
-    run(
-        pair -> {
-          pair.world.await(acquire(pair, "a").release());
-          CoordinatedHold lost = acquire(pair, "a");
-          pair.world.await(pair.admin.kv().delete(lost.key()));
-          pair.world.await(lost.lost());
-          handOver(pair, pair.anna.semaphore("permits", 2).acquire(WAIT));
+    run(pair -> {
+      pair.world.await(acquire(pair, "a").release());
+      CoordinatedHold lost = acquire(pair, "a");
+      pair.world.await(pair.admin.kv().delete(lost.key()));
+      pair.world.await(lost.lost());
+      handOver(pair, pair.anna.semaphore("permits", 2).acquire(WAIT));
 
-          assertNotesAFurtherHold(pair);
-        });
+      assertNotesAFurtherHold(pair);
+    });
   }
 }

@@ -79,130 +79,120 @@ class HeldWorkSimulationTest {
 
   @Test
   void aReleaseCancelsAsynchronousWork() {
-    run(
-        scene -> {
-          Hold hold = scene.world.await(new Mutex(scene.own, "job").acquire());
-          CompletableFuture<String> work = new CompletableFuture<>();
-          CompletableFuture<String> call = hold.callAsync(() -> work);
+    run(scene -> {
+      Hold hold = scene.world.await(new Mutex(scene.own, "job").acquire());
+      CompletableFuture<String> work = new CompletableFuture<>();
+      CompletableFuture<String> call = hold.callAsync(() -> work);
 
-          assertThat(scene.world.await(hold.release())).isEqualTo(ReleaseOutcome.RELEASED);
+      assertThat(scene.world.await(hold.release())).isEqualTo(ReleaseOutcome.RELEASED);
 
-          assertThat(work).isCancelled();
-          assertThatThrownBy(() -> scene.world.await(call))
-              .hasCauseInstanceOf(HoldLostException.class);
-        });
+      assertThat(work).isCancelled();
+      assertThatThrownBy(() -> scene.world.await(call)).hasCauseInstanceOf(HoldLostException.class);
+    });
   }
 
   @Test
   void aTakeOverWaitsForTheWorkOfTheLeader() {
-    run(
-        scene -> {
-          RareDelays.switchOff(scene.world);
-          SlowToStop work = scene.work(TIME_TO_STOP);
-          var unused = scene.lead(work);
+    run(scene -> {
+      RareDelays.switchOff(scene.world);
+      SlowToStop work = scene.work(TIME_TO_STOP);
+      var unused = scene.lead(work);
 
-          CompletableFuture<Leadership> next =
-              new Election(scene.other.client(), "e")
-                  .takeOver(scene.other, Bytes.of("next"), ofSeconds(30));
+      CompletableFuture<Leadership> next =
+          new Election(scene.other.client(), "e")
+              .takeOver(scene.other, Bytes.of("next"), ofSeconds(30));
 
-          scene.assertWaitsFor(work, next);
-        });
+      scene.assertWaitsFor(work, next);
+    });
   }
 
   @Test
   void closingACandidateWaitsForItsWork() {
-    run(
-        scene -> {
-          SlowToStop work = scene.work(TIME_TO_STOP);
-          Candidate candidate = scene.lead(work);
-          CompletableFuture<Leadership> next =
-              new Election(scene.other.client(), "e").campaign(scene.other, "next");
+    run(scene -> {
+      SlowToStop work = scene.work(TIME_TO_STOP);
+      Candidate candidate = scene.lead(work);
+      CompletableFuture<Leadership> next =
+          new Election(scene.other.client(), "e").campaign(scene.other, "next");
 
-          CompletableFuture<Void> closed = candidate.closeAsync();
+      CompletableFuture<Void> closed = candidate.closeAsync();
 
-          scene.assertWaitsFor(work, CompletableFuture.anyOf(next, closed));
-        });
+      scene.assertWaitsFor(work, CompletableFuture.anyOf(next, closed));
+    });
   }
 
   @Test
   void aForcedReleaseWaitsForTheWorkOfALiveHolder() {
-    run(
-        scene -> {
-          SlowToStop work = scene.work(TIME_TO_STOP);
-          var unused =
-              scene.world.await(new Mutex(scene.own, "job").acquire()).callAsync(() -> work);
+    run(scene -> {
+      SlowToStop work = scene.work(TIME_TO_STOP);
+      var unused = scene.world.await(new Mutex(scene.own, "job").acquire()).callAsync(() -> work);
 
-          scene.assertWaitsFor(
-              work, new Mutex(scene.other, "job").requestRelease("test", Duration.ofMillis(10)));
-        });
+      scene.assertWaitsFor(
+          work, new Mutex(scene.other, "job").requestRelease("test", Duration.ofMillis(10)));
+    });
   }
 
   @Test
   void aDowngradeWaitsForTheWriterAndSparesLaterWork() {
-    run(
-        scene -> {
-          WriteHold hold = scene.world.await(new ReadWriteLock(scene.own, "rw").acquireWrite());
-          SlowToStop writing = scene.work(TIME_TO_STOP);
-          var unusedWrite = hold.callAsync(() -> writing);
-          CompletableFuture<Hold> reader = new ReadWriteLock(scene.other, "rw").acquireRead();
+    run(scene -> {
+      WriteHold hold = scene.world.await(new ReadWriteLock(scene.own, "rw").acquireWrite());
+      SlowToStop writing = scene.work(TIME_TO_STOP);
+      var unusedWrite = hold.callAsync(() -> writing);
+      CompletableFuture<Hold> reader = new ReadWriteLock(scene.other, "rw").acquireRead();
 
-          var unusedDowngrade = hold.downgrade();
+      var unusedDowngrade = hold.downgrade();
 
-          scene.assertWaitsFor(writing, reader);
-          SlowToStop reading = scene.work(TIME_TO_STOP);
-          var unusedRead = hold.callAsync(() -> reading);
-          scene.world.await(hold.downgrade());
-          assertThat(reading.isAskedToStop()).isFalse();
-        });
+      scene.assertWaitsFor(writing, reader);
+      SlowToStop reading = scene.work(TIME_TO_STOP);
+      var unusedRead = hold.callAsync(() -> reading);
+      scene.world.await(hold.downgrade());
+      assertThat(reading.isAskedToStop()).isFalse();
+    });
   }
 
   @Test
   void aReleaseWaitsBeyondTheCallTimeout() {
-    run(
-        scene -> {
-          Duration bound = scene.own.client().config().callTimeout();
-          Hold hold = scene.world.await(new Mutex(scene.own, "job").acquire());
-          SlowToStop stubborn = scene.work(bound.multipliedBy(10));
-          var unused = hold.callAsync(() -> stubborn);
+    run(scene -> {
+      Duration bound = scene.own.client().config().callTimeout();
+      Hold hold = scene.world.await(new Mutex(scene.own, "job").acquire());
+      SlowToStop stubborn = scene.work(bound.multipliedBy(10));
+      var unused = hold.callAsync(() -> stubborn);
 
-          CompletableFuture<ReleaseOutcome> released = hold.release();
+      CompletableFuture<ReleaseOutcome> released = hold.release();
 
-          scene.world.advance(bound.multipliedBy(10).minusSeconds(1));
-          assertThat(released).isNotDone();
-          scene.world.advance(ofSeconds(2));
-          assertThat(released).isCompletedWithValue(ReleaseOutcome.RELEASED);
-          assertThat(stubborn).isDone();
-        });
+      scene.world.advance(bound.multipliedBy(10).minusSeconds(1));
+      assertThat(released).isNotDone();
+      scene.world.advance(ofSeconds(2));
+      assertThat(released).isCompletedWithValue(ReleaseOutcome.RELEASED);
+      assertThat(stubborn).isDone();
+    });
   }
 
   @Test
   void anItemIsGivenBackOnceItsWorkHasEnded() {
-    run(
-        scene -> {
-          SessionKeeper sessions = SessionKeeper.start(scene.own().client(), ofSeconds(60));
-          WorkQueue<String> queue = new WorkQueue<>(sessions, "q", Codec.UTF8);
-          scene.world().await(queue.put("job"));
-          Delivery<String> item = scene.world().await(queue.take());
-          SlowToStop work = scene.work(TIME_TO_STOP);
-          var unused = item.callAsync(() -> work);
-          var next = queue.take();
+    run(scene -> {
+      SessionKeeper sessions = SessionKeeper.start(scene.own().client(), ofSeconds(60));
+      WorkQueue<String> queue = new WorkQueue<>(sessions, "q", Codec.UTF8);
+      scene.world().await(queue.put("job"));
+      Delivery<String> item = scene.world().await(queue.take());
+      SlowToStop work = scene.work(TIME_TO_STOP);
+      var unused = item.callAsync(() -> work);
+      var next = queue.take();
 
-          item.release();
+      item.release();
 
-          scene.assertWaitsFor(work, next);
-        });
+      scene.assertWaitsFor(work, next);
+    });
   }
 
   @Test
   void aHoldThatHasNoticedItsLossHasACause() {
-    run(
-        scene -> {
-          Hold hold = scene.world().await(new Mutex(scene.own(), "m").acquire());
-          var unused = scene.other().client().kv().delete(hold.key());
+    run(scene -> {
+      Hold hold = scene.world().await(new Mutex(scene.own(), "m").acquire());
+      var unused = scene.other().client().kv().delete(hold.key());
 
-          scene.world().await("the loss", () -> !hold.isHeld());
+      scene.world().await("the loss", () -> !hold.isHeld());
 
-          assertThat(hold.lost()).isCompletedWithValue(LossCause.KEY_DELETED);
-        });
+      assertThat(hold.lost()).isCompletedWithValue(LossCause.KEY_DELETED);
+    });
   }
 }

@@ -54,11 +54,10 @@ class HoldSimulationTest {
         session ->
             acquire
                 .apply(session)
-                .thenApply(
-                    hold -> {
-                      admissions.add(hold, "job/", 0);
-                      return hold;
-                    });
+                .thenApply(hold -> {
+                  admissions.add(hold, "job/", 0);
+                  return hold;
+                });
     List<Worker> workers = new ArrayList<>();
     for (String name : List.of("anna", "bert", "carl")) {
       Worker worker = new Worker(name, history, noted);

@@ -66,74 +66,68 @@ class LeaderMistakesSimulationTest {
 
   @Test
   void failedStartsAreStoppedAndRepeatedLessOften() {
-    Pair.run(
-        pair -> {
-          AtomicBoolean isDown = new AtomicBoolean(true);
-          List<String> calls = new ArrayList<>();
-          Calls listener =
-              new Calls(
-                  hold -> {
-                    calls.add("(");
-                    failIf(isDown.get(), "no database");
-                  },
-                  hold -> calls.add(")"));
-          try (CapturedLog log = new CapturedLog(LeaderLoop.class.getName())) {
-            LeaderTask anna = pair.anna.lead(NAME, listener);
-            LeaderTask bert = pair.bert.lead(NAME, listener);
-            pair.world.advance(WAIT);
-            assertThat(String.join("", calls)).isEqualTo("()".repeat(12));
-            assertThat(log.lines("ERROR")).hasSize(12);
-            assertThat(log.lines("no longer certain")).isEmpty();
+    Pair.run(pair -> {
+      AtomicBoolean isDown = new AtomicBoolean(true);
+      List<String> calls = new ArrayList<>();
+      Calls listener =
+          new Calls(
+              hold -> {
+                calls.add("(");
+                failIf(isDown.get(), "no database");
+              },
+              hold -> calls.add(")"));
+      try (CapturedLog log = new CapturedLog(LeaderLoop.class.getName())) {
+        LeaderTask anna = pair.anna.lead(NAME, listener);
+        LeaderTask bert = pair.bert.lead(NAME, listener);
+        pair.world.advance(WAIT);
+        assertThat(String.join("", calls)).isEqualTo("()".repeat(12));
+        assertThat(log.lines("ERROR")).hasSize(12);
+        assertThat(log.lines("no longer certain")).isEmpty();
 
-            bert.close();
-            isDown.set(false);
-            anna.awaitLeadership(SECOND.multipliedBy(9));
-            anna.resign();
-            anna.awaitLeadership(SECOND.multipliedBy(2));
-          }
-        });
+        bert.close();
+        isDown.set(false);
+        anna.awaitLeadership(SECOND.multipliedBy(9));
+        anna.resign();
+        anna.awaitLeadership(SECOND.multipliedBy(2));
+      }
+    });
   }
 
   @Test
   void aFailedOnRevokedDoesNotHideWhyTheStartFailed() {
-    Pair.run(
-        pair -> {
-          try (CapturedLog log = new CapturedLog()) {
-            pair.anna.lead(
-                NAME,
-                new Calls(
-                    hold -> failIf(true, "no database"), hold -> failIf(true, "no consumer")));
-            pair.world.advance(SECOND);
-            assertThat(log.lines("no database")).hasSize(1);
-            assertThat(log.lines("no consumer")).hasSize(1);
-          }
-        });
+    Pair.run(pair -> {
+      try (CapturedLog log = new CapturedLog()) {
+        pair.anna.lead(
+            NAME,
+            new Calls(hold -> failIf(true, "no database"), hold -> failIf(true, "no consumer")));
+        pair.world.advance(SECOND);
+        assertThat(log.lines("no database")).hasSize(1);
+        assertThat(log.lines("no consumer")).hasSize(1);
+      }
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
   void theCallsStayPairedWhereverAnInterceptorThrows(int failingStep) {
-    Pair.run(
-        pair -> {
-          for (boolean isLeader : List.of(true, false)) {
-            List<String> calls = new ArrayList<>();
-            AtomicInteger steps = new AtomicInteger();
-            CoordinatorOptions options =
-                CoordinatorOptions.DEFAULT.withInterceptor(
-                    work -> {
-                      failIf(steps.incrementAndGet() == failingStep, "before");
-                      work.proceed();
-                      failIf(steps.incrementAndGet() == failingStep, "after");
-                    });
-            try (Coordinator carl = Coordinator.of(pair.admin, options)) {
-              Calls listener = new Calls(hold -> calls.add("("), hold -> calls.add(")"));
-              var unused =
-                  isLeader ? carl.lead(NAME, listener) : carl.partitions("parts", 1, listener);
-              pair.world.advance(SECOND.multipliedBy(10));
-            }
-            assertThat(String.join("", calls)).isEqualTo(failingStep == 2 ? "()()" : "()");
-          }
-        });
+    Pair.run(pair -> {
+      for (boolean isLeader : List.of(true, false)) {
+        List<String> calls = new ArrayList<>();
+        AtomicInteger steps = new AtomicInteger();
+        CoordinatorOptions options =
+            CoordinatorOptions.DEFAULT.withInterceptor(work -> {
+              failIf(steps.incrementAndGet() == failingStep, "before");
+              work.proceed();
+              failIf(steps.incrementAndGet() == failingStep, "after");
+            });
+        try (Coordinator carl = Coordinator.of(pair.admin, options)) {
+          Calls listener = new Calls(hold -> calls.add("("), hold -> calls.add(")"));
+          var unused = isLeader ? carl.lead(NAME, listener) : carl.partitions("parts", 1, listener);
+          pair.world.advance(SECOND.multipliedBy(10));
+        }
+        assertThat(String.join("", calls)).isEqualTo(failingStep == 2 ? "()()" : "()");
+      }
+    });
   }
 
   /** Polls as a consumer does, and ignores interrupts. */
@@ -146,96 +140,90 @@ class LeaderMistakesSimulationTest {
 
   @Test
   void aThreadThatPollsIsLeaderEndsWhileOnRevokedWaitsForIt() {
-    Pair.run(
-        pair -> {
-          CompletableFuture<LeaderTask> own = new CompletableFuture<>();
-          List<CompletableFuture<Void>> threads = new ArrayList<>();
-          own.complete(
-              pair.anna.lead(
-                  NAME,
-                  new Calls(
-                      hold -> {
-                        threads.add(onThread(pair.anna, () -> pollWhileLeader(pair, own.join())));
-                        sleep(pair.anna, SECOND);
-                      },
-                      hold -> {
-                        blockUntil(pair.anna, threads.get(0));
-                        hold.write(Op.put("offset", "7"));
-                      })));
-          own.join().awaitLeadership(WAIT);
-          assertThat(threads.get(0)).isNotDone();
-          LeaderTask bert = pair.bert.lead(NAME, new Calls(hold -> {}, hold -> {}));
+    Pair.run(pair -> {
+      CompletableFuture<LeaderTask> own = new CompletableFuture<>();
+      List<CompletableFuture<Void>> threads = new ArrayList<>();
+      own.complete(
+          pair.anna.lead(
+              NAME,
+              new Calls(
+                  hold -> {
+                    threads.add(onThread(pair.anna, () -> pollWhileLeader(pair, own.join())));
+                    sleep(pair.anna, SECOND);
+                  },
+                  hold -> {
+                    blockUntil(pair.anna, threads.get(0));
+                    hold.write(Op.put("offset", "7"));
+                  })));
+      own.join().awaitLeadership(WAIT);
+      assertThat(threads.get(0)).isNotDone();
+      LeaderTask bert = pair.bert.lead(NAME, new Calls(hold -> {}, hold -> {}));
 
-          own.join().resign();
+      own.join().resign();
 
-          bert.awaitLeadership(SECOND);
-          assertThat(pair.keys("offset")).isOne();
-        });
+      bert.awaitLeadership(SECOND);
+      assertThat(pair.keys("offset")).isOne();
+    });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void inAnOutageIsLeaderTurnsFalseWithTimeToStop(boolean isTask) {
-    Pair.run(
-        pair -> {
-          CompletableFuture<LeaderTask> own = new CompletableFuture<>();
-          CompletableFuture<Duration> left = new CompletableFuture<>();
-          CoordinatedHold.Work<Exception> loop =
-              hold -> {
-                pollWhileLeader(pair, own.join());
-                left.complete(hold.remaining());
-              };
-          own.complete(
-              isTask
-                  ? pair.anna.lead(NAME, loop)
-                  : pair.anna.lead(NAME, new Calls(loop, hold -> {})));
-          pair.world.advance(SECOND);
+    Pair.run(pair -> {
+      CompletableFuture<LeaderTask> own = new CompletableFuture<>();
+      CompletableFuture<Duration> left = new CompletableFuture<>();
+      CoordinatedHold.Work<Exception> loop =
+          hold -> {
+            pollWhileLeader(pair, own.join());
+            left.complete(hold.remaining());
+          };
+      own.complete(
+          isTask ? pair.anna.lead(NAME, loop) : pair.anna.lead(NAME, new Calls(loop, hold -> {})));
+      pair.world.advance(SECOND);
 
-          pair.world.isolate(pair.annasProcess);
+      pair.world.isolate(pair.annasProcess);
 
-          assertThat(pair.world.await(left)).isBetween(Duration.ofMillis(800), SECOND);
-        });
+      assertThat(pair.world.await(left)).isBetween(Duration.ofMillis(800), SECOND);
+    });
   }
 
   @Test
   void anOnElectedThatHangsIsLoggedAndNeverOverlapsOnRevoked() {
-    Pair.run(
-        pair -> {
-          CompletableFuture<Void> answer = new CompletableFuture<>();
-          CompletableFuture<CoordinatedHold> revoked = new CompletableFuture<>();
-          try (CapturedLog log = new CapturedLog()) {
-            LeaderTask anna =
-                pair.anna.lead(
-                    NAME, new Calls(hold -> blockUntil(pair.anna, answer), revoked::complete));
-            pair.world.advance(WAIT);
-            assertThat(log.lines("WARN")).singleElement().asString().contains("onElected", NAME);
-            assertThat(log.lines("Pair.blockUntil")).isNotEmpty();
-            anna.close();
-          }
-          assertThat(revoked).isNotDone();
-          answer.complete(null);
-          pair.world.await(revoked);
-        });
+    Pair.run(pair -> {
+      CompletableFuture<Void> answer = new CompletableFuture<>();
+      CompletableFuture<CoordinatedHold> revoked = new CompletableFuture<>();
+      try (CapturedLog log = new CapturedLog()) {
+        LeaderTask anna =
+            pair.anna.lead(
+                NAME, new Calls(hold -> blockUntil(pair.anna, answer), revoked::complete));
+        pair.world.advance(WAIT);
+        assertThat(log.lines("WARN")).singleElement().asString().contains("onElected", NAME);
+        assertThat(log.lines("Pair.blockUntil")).isNotEmpty();
+        anna.close();
+      }
+      assertThat(revoked).isNotDone();
+      answer.complete(null);
+      pair.world.await(revoked);
+    });
   }
 
   @Test
   void candidatesThatAreClosedInAnOutageLeaveNoCallsBehind() {
-    Pair.run(
-        pair -> {
-          List<String> calls = new ArrayList<>();
-          LeaderTask old = pair.anna.lead(NAME, recording(calls, "old"));
-          old.awaitLeadership(WAIT);
-          LeaderTask follower = pair.anna.lead(NAME, recording(calls, "follower"));
-          pair.world.advance(SECOND);
-          pair.world.isolate(pair.annasProcess);
-          follower.close();
-          old.close();
+    Pair.run(pair -> {
+      List<String> calls = new ArrayList<>();
+      LeaderTask old = pair.anna.lead(NAME, recording(calls, "old"));
+      old.awaitLeadership(WAIT);
+      LeaderTask follower = pair.anna.lead(NAME, recording(calls, "follower"));
+      pair.world.advance(SECOND);
+      pair.world.isolate(pair.annasProcess);
+      follower.close();
+      old.close();
 
-          pair.anna.lead(NAME, recording(calls, "new"));
-          pair.world.heal();
-          pair.world.advance(WAIT);
+      pair.anna.lead(NAME, recording(calls, "new"));
+      pair.world.heal();
+      pair.world.advance(WAIT);
 
-          assertThat(calls).containsExactly("old started", "old stopped", "new started");
-        });
+      assertThat(calls).containsExactly("old started", "old stopped", "new started");
+    });
   }
 }

@@ -160,55 +160,53 @@ class LocksBesideNestingSimulationTest {
     "HANDS_OVER_ONCE_AND_NESTS,      1, 2000, 2000"
   })
   void neitherSideStarves(Other other, int instances, long jointMillisMax, long otherMillisMax) {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          LongSummaryStatistics otherMillis = new LongSummaryStatistics();
-          CompletableFuture<Void> end = new CompletableFuture<>();
-          List<CompletableFuture<Void>> others = new ArrayList<>();
-          for (int i = 0; i < instances; i++) {
-            others.add(repeat(pair, other, otherMillis, end));
-          }
-          pair.world.advance(EVENT);
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      LongSummaryStatistics otherMillis = new LongSummaryStatistics();
+      CompletableFuture<Void> end = new CompletableFuture<>();
+      List<CompletableFuture<Void>> others = new ArrayList<>();
+      for (int i = 0; i < instances; i++) {
+        others.add(repeat(pair, other, otherMillis, end));
+      }
+      pair.world.advance(EVENT);
 
-          LongSummaryStatistics jointMillis = takeBoth(pair, otherMillis);
-          end.complete(null);
-          others.forEach(pair.world::await);
+      LongSummaryStatistics jointMillis = takeBoth(pair, otherMillis);
+      end.complete(null);
+      others.forEach(pair.world::await);
 
-          System.out.printf(
-              "| %s | %d | locks: mean %.0f ms, longest %d ms | others: mean %.0f ms, longest %d ms"
-                  + " |%n",
-              other,
-              instances,
-              jointMillis.getAverage(),
-              jointMillis.getMax(),
-              otherMillis.getAverage(),
-              otherMillis.getMax());
-          assertThat(jointMillis.getMax()).isBetween(WORK.toMillis(), jointMillisMax);
-          assertThat(otherMillis.getMax()).isBetween(WORK.toMillis(), otherMillisMax);
-        });
+      System.out.printf(
+          "| %s | %d | locks: mean %.0f ms, longest %d ms | others: mean %.0f ms, longest %d ms"
+              + " |%n",
+          other,
+          instances,
+          jointMillis.getAverage(),
+          jointMillis.getMax(),
+          otherMillis.getAverage(),
+          otherMillis.getMax());
+      assertThat(jointMillis.getMax()).isBetween(WORK.toMillis(), jointMillisMax);
+      assertThat(otherMillis.getMax()).isBetween(WORK.toMillis(), otherMillisMax);
+    });
   }
 
   @ParameterizedTest
   @CsvSource({"1, 1000", "2, 1000", "1, 1500", "2, 1500"})
   void aThreadThatHandsPairsOverCausesAtMostOneTimeout(int threads, long timeoutMillis) {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          LongSummaryStatistics otherMillis = new LongSummaryStatistics();
-          CompletableFuture<Void> end = new CompletableFuture<>();
-          List<CompletableFuture<Void>> others = new ArrayList<>();
-          for (int i = 0; i < threads; i++) {
-            others.add(repeat(pair, Other.HANDS_OVER_A_PAIR, otherMillis, end));
-          }
-          pair.world.advance(EVENT);
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      LongSummaryStatistics otherMillis = new LongSummaryStatistics();
+      CompletableFuture<Void> end = new CompletableFuture<>();
+      List<CompletableFuture<Void>> others = new ArrayList<>();
+      for (int i = 0; i < threads; i++) {
+        others.add(repeat(pair, Other.HANDS_OVER_A_PAIR, otherMillis, end));
+      }
+      pair.world.advance(EVENT);
 
-          int timeouts = countTimeouts(pair, otherMillis, Duration.ofMillis(timeoutMillis));
-          end.complete(null);
-          others.forEach(pair.world::await);
+      int timeouts = countTimeouts(pair, otherMillis, Duration.ofMillis(timeoutMillis));
+      end.complete(null);
+      others.forEach(pair.world::await);
 
-          assertThat(timeouts).isLessThanOrEqualTo(threads);
-        });
+      assertThat(timeouts).isLessThanOrEqualTo(threads);
+    });
   }
 
   private static int countTimeouts(Pair pair, LongSummaryStatistics otherMillis, Duration timeout)

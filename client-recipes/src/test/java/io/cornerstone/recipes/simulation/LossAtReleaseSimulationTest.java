@@ -22,11 +22,10 @@ import org.junit.jupiter.api.Test;
 class LossAtReleaseSimulationTest {
   /** A delayed deletion would give the watcher the time to report it. */
   private static void run(Pair.Script script) {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          script.run(pair);
-        });
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      script.run(pair);
+    });
   }
 
   /** Anna's release is sent when her key is gone. */
@@ -37,126 +36,117 @@ class LossAtReleaseSimulationTest {
 
   @Test
   void eachBlockingCallOfEachKindThrows() {
-    run(
-        pair -> {
-          CoordinatedHold.Work<RuntimeException> work = hold -> deleteBeforeRelease(pair, hold);
-          for (CoordinatedAccess access : Pair.kindsOfLock(pair.anna)) {
-            assertThatThrownBy(() -> access.run(WAIT, work))
-                .isInstanceOfSatisfying(
-                    HoldLostException.class, lost -> assertThat(lost.hasWorkBegun()).isTrue())
-                .hasMessageContaining("lost before its release");
-            assertThatThrownBy(() -> access.run(work)).isInstanceOf(HoldLostException.class);
-            assertThatThrownBy(() -> access.runIfFree(work)).isInstanceOf(HoldLostException.class);
-          }
-        });
+    run(pair -> {
+      CoordinatedHold.Work<RuntimeException> work = hold -> deleteBeforeRelease(pair, hold);
+      for (CoordinatedAccess access : Pair.kindsOfLock(pair.anna)) {
+        assertThatThrownBy(() -> access.run(WAIT, work))
+            .isInstanceOfSatisfying(
+                HoldLostException.class, lost -> assertThat(lost.hasWorkBegun()).isTrue())
+            .hasMessageContaining("lost before its release");
+        assertThatThrownBy(() -> access.run(work)).isInstanceOf(HoldLostException.class);
+        assertThatThrownBy(() -> access.runIfFree(work)).isInstanceOf(HoldLostException.class);
+      }
+    });
   }
 
   @Test
   void workWithoutAThreadFailsToo() {
-    run(
-        pair -> {
-          AsyncEntry entry =
-              pair.world
-                  .await(LockAccess.get().withoutThread(pair.anna.lock("a")).enter(WAIT, null))
-                  .orElseThrow();
-          deleteBeforeRelease(pair, entry.begin(() -> {}));
+    run(pair -> {
+      AsyncEntry entry =
+          pair.world
+              .await(LockAccess.get().withoutThread(pair.anna.lock("a")).enter(WAIT, null))
+              .orElseThrow();
+      deleteBeforeRelease(pair, entry.begin(() -> {}));
 
-          assertThat(pair.world.await(entry.leave(null)))
-              .containsInstanceOf(HoldLostException.class);
-        });
+      assertThat(pair.world.await(entry.leave(null))).containsInstanceOf(HoldLostException.class);
+    });
   }
 
   @Test
   void workThatEndsWhileTheCoordinatorClosesFailsToo() {
-    run(
-        pair -> {
-          CompletableFuture<Void> begun = new CompletableFuture<>();
-          CoordinatedHold.Work<RuntimeException> work =
-              hold -> {
-                begun.complete(null);
-                Pair.sleep(pair.anna, SECOND);
-                deleteBeforeRelease(pair, hold);
-              };
-          var call = onThread(pair.anna, () -> pair.anna.lock("a").run(WAIT, work));
-          // Closing waits for this hold, so the session outlasts the release.
-          CoordinatedHold other = pair.anna.lock("b").acquire(WAIT);
-          var unused = call.whenComplete((done, failure) -> other.release());
-          pair.world.await(begun);
+    run(pair -> {
+      CompletableFuture<Void> begun = new CompletableFuture<>();
+      CoordinatedHold.Work<RuntimeException> work =
+          hold -> {
+            begun.complete(null);
+            Pair.sleep(pair.anna, SECOND);
+            deleteBeforeRelease(pair, hold);
+          };
+      var call = onThread(pair.anna, () -> pair.anna.lock("a").run(WAIT, work));
+      // Closing waits for this hold, so the session outlasts the release.
+      CoordinatedHold other = pair.anna.lock("b").acquire(WAIT);
+      var unused = call.whenComplete((done, failure) -> other.release());
+      pair.world.await(begun);
 
-          pair.anna.close();
+      pair.anna.close();
 
-          assertThatThrownBy(() -> pair.world.await(call))
-              .hasCauseInstanceOf(HoldLostException.class);
-        });
+      assertThatThrownBy(() -> pair.world.await(call)).hasCauseInstanceOf(HoldLostException.class);
+    });
   }
 
   @Test
   void theLossComesBeforeAHoldTimeout() {
-    run(
-        pair -> {
-          CoordinatedHold.Work<RuntimeException> work =
-              hold -> {
-                try {
-                  hang(pair.anna);
-                } finally {
-                  deleteBeforeRelease(pair, hold);
-                }
-              };
+    run(pair -> {
+      CoordinatedHold.Work<RuntimeException> work =
+          hold -> {
+            try {
+              hang(pair.anna);
+            } finally {
+              deleteBeforeRelease(pair, hold);
+            }
+          };
 
-          assertThatThrownBy(() -> pair.anna.lock("a").withHoldTimeout(SECOND).run(WAIT, work))
-              .isInstanceOf(HoldLostException.class)
-              .hasCauseInstanceOf(InterruptedException.class);
-        });
+      assertThatThrownBy(() -> pair.anna.lock("a").withHoldTimeout(SECOND).run(WAIT, work))
+          .isInstanceOf(HoldLostException.class)
+          .hasCauseInstanceOf(InterruptedException.class);
+    });
   }
 
   @Test
   void workThatFailsKeepsItsException() {
-    run(
-        pair -> {
-          IOException own = new IOException();
-          CoordinatedHold.Work<IOException> work =
-              hold -> {
-                deleteBeforeRelease(pair, hold);
-                throw own;
-              };
+    run(pair -> {
+      IOException own = new IOException();
+      CoordinatedHold.Work<IOException> work =
+          hold -> {
+            deleteBeforeRelease(pair, hold);
+            throw own;
+          };
 
-          assertThatThrownBy(() -> pair.anna.lock("a").run(WAIT, work)).isSameAs(own);
-        });
+      assertThatThrownBy(() -> pair.anna.lock("a").run(WAIT, work)).isSameAs(own);
+    });
   }
 
   @Test
   void workThatReleasesTheHoldItselfReturns() {
-    run(
-        pair -> {
-          for (CoordinatedAccess access : Pair.kindsOfLock(pair.anna)) {
-            access.run(WAIT, CoordinatedHold::close);
-            access.run(
-                WAIT,
-                hold -> {
-                  deleteBeforeRelease(pair, hold);
-                  hold.close();
-                });
-          }
-          CoordinatedAccess lock = pair.anna.lock("a");
-          lock.run(WAIT, outer -> lock.run(WAIT, CoordinatedHold::close));
-        });
+    run(pair -> {
+      for (CoordinatedAccess access : Pair.kindsOfLock(pair.anna)) {
+        access.run(WAIT, CoordinatedHold::close);
+        access.run(
+            WAIT,
+            hold -> {
+              deleteBeforeRelease(pair, hold);
+              hold.close();
+            });
+      }
+      CoordinatedAccess lock = pair.anna.lock("a");
+      lock.run(WAIT, outer -> lock.run(WAIT, CoordinatedHold::close));
+    });
   }
 
   @Test
   void aSessionThatEndsDuringTheReleaseDoesNotFailTheWork() {
-    run(
-        pair -> {
-          var session = pair.anna.sessions().current().orElseThrow();
-          CoordinatedHold.Computation<String, RuntimeException> work =
-              hold -> {
-                CompletableFuture<Void> gate = pair.annasTap.holdNext("commit");
-                var unusedEnd = session.onEnded(last -> gate.complete(null));
-                var unused = pair.admin.leases().revoke(session.leaseId());
-                return "done";
-              };
+    run(pair -> {
+      var session = pair.anna.sessions().current().orElseThrow();
+      CoordinatedHold.Computation<String, RuntimeException> work =
+          hold -> {
+            CompletableFuture<Void> gate = pair.annasTap.holdNext("commit");
+            var unusedEnd = session.onEnded(last -> gate.complete(null));
+            var unused = pair.admin.leases().revoke(session.leaseId());
+            return "done";
+          };
 
-          assertThat(pair.anna.lock("a").call(WAIT, work)).isEqualTo("done");
-          assertThat(session.isAlive()).isFalse();
-        });
+      assertThat(pair.anna.lock("a").call(WAIT, work)).isEqualTo("done");
+      assertThat(session.isAlive()).isFalse();
+    });
   }
 }

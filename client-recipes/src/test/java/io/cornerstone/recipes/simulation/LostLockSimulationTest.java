@@ -73,67 +73,62 @@ class LostLockSimulationTest {
   @ParameterizedTest
   @CsvSource({"LOCK, true", "LOCK, false", "WRITE, true", "WRITE, false"})
   void theTimeoutNamesTheLossAndTheThread(Kind kind, boolean expires) {
-    Pair.run(
-        pair -> {
-          Stuck stuck = Stuck.under(kind, pair);
-          CoordinatedAccess access = kind.of(pair.anna);
-          assertThatThrownBy(() -> access.run(SECOND, hold -> {}))
-              .hasMessageEndingWith("it is held by anna, in the thread " + stuck.thread());
+    Pair.run(pair -> {
+      Stuck stuck = Stuck.under(kind, pair);
+      CoordinatedAccess access = kind.of(pair.anna);
+      assertThatThrownBy(() -> access.run(SECOND, hold -> {}))
+          .hasMessageEndingWith("it is held by anna, in the thread " + stuck.thread());
 
-          if (expires) {
-            expire(pair, stuck.hold());
-          } else {
-            pair.world.await(pair.admin.kv().delete(stuck.hold().key()));
-            pair.world.await(stuck.hold().lost());
-          }
+      if (expires) {
+        expire(pair, stuck.hold());
+      } else {
+        pair.world.await(pair.admin.kv().delete(stuck.hold().key()));
+        pair.world.await(stuck.hold().lost());
+      }
 
-          String expected =
-              "it is lost, but the thread %s of this process, which held it, has not returned yet"
-                  .formatted(stuck.thread());
-          assertThatThrownBy(() -> access.run(SECOND, hold -> {}))
-              .isInstanceOf(TimeoutException.class)
-              .hasMessageContaining(expected);
-          assertThat(LockAccess.get().withoutThread(access).late(SECOND))
-              .hasMessageContaining(expected);
-          stuck.end().complete(null);
-          access.run(WAIT, hold -> {});
-        });
+      String expected =
+          "it is lost, but the thread %s of this process, which held it, has not returned yet"
+              .formatted(stuck.thread());
+      assertThatThrownBy(() -> access.run(SECOND, hold -> {}))
+          .isInstanceOf(TimeoutException.class)
+          .hasMessageContaining(expected);
+      assertThat(LockAccess.get().withoutThread(access).late(SECOND))
+          .hasMessageContaining(expected);
+      stuck.end().complete(null);
+      access.run(WAIT, hold -> {});
+    });
   }
 
   @ParameterizedTest
   @EnumSource(names = {"LOCK", "WRITE"})
   void theTimeoutNamesTheLossUnderAsynchronousWork(Kind kind) {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          CoordinatedAccess access = kind.of(pair.anna);
-          AsyncEntry entry =
-              pair.world
-                  .await(LockAccess.get().withoutThread(access).enter(WAIT, null))
-                  .orElseThrow();
-          expire(pair, entry.begin(() -> {}));
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      CoordinatedAccess access = kind.of(pair.anna);
+      AsyncEntry entry =
+          pair.world.await(LockAccess.get().withoutThread(access).enter(WAIT, null)).orElseThrow();
+      expire(pair, entry.begin(() -> {}));
 
-          assertThatThrownBy(() -> access.run(SECOND, hold -> {}))
-              .hasMessageContaining("it is lost, but the asynchronous work of this process");
+      assertThatThrownBy(() -> access.run(SECOND, hold -> {}))
+          .hasMessageContaining("it is lost, but the asynchronous work of this process");
 
-          pair.world.await(entry.leave(null));
-          var unused = kind.of(pair.bert).acquire(WAIT);
-          assertThatThrownBy(() -> access.run(SECOND, hold -> {}))
-              .hasMessageContaining("it is held by bert");
-        });
+      pair.world.await(entry.leave(null));
+      var unused = kind.of(pair.bert).acquire(WAIT);
+      assertThatThrownBy(() -> access.run(SECOND, hold -> {}))
+          .hasMessageContaining("it is held by bert");
+    });
   }
 
   @Test
   void workThatHasReleasedItsLockIsNotSaidToHoldOrToHaveLostIt() {
-    Pair.run(
-        pair -> {
-          Stuck stuck = Stuck.under(Kind.LOCK, pair);
-          var unused = stuck.hold().release();
+    Pair.run(pair -> {
+      Stuck stuck = Stuck.under(Kind.LOCK, pair);
+      var unused = stuck.hold().release();
 
-          assertThatThrownBy(() -> pair.anna.lock("a").run(SECOND, hold -> {}))
-              .hasMessageContaining("it is released or no longer guaranteed, but the thread");
-          stuck.end().complete(null);
-        });
+      assertThatThrownBy(() -> pair.anna.lock("a").run(SECOND, hold -> {}))
+          .hasMessageContaining("it is released or no longer guaranteed, but the thread");
+      stuck.end().complete(null);
+    });
   }
 
   /** These calls do not wait for the stuck thread, so their timeout must not blame it. */
@@ -149,21 +144,20 @@ class LostLockSimulationTest {
     "PERMIT, PERMIT, false"
   })
   void aCallThatWaitsInTheClusterNamesTheHolderThere(Kind lost, Kind wanted, boolean isAcquire) {
-    Pair.run(
-        pair -> {
-          Stuck stuck = Stuck.under(lost, pair);
-          expire(pair, stuck.hold());
-          CoordinatedAccess access = wanted.of(pair.anna);
-          Pair.Step call =
-              isAcquire ? () -> access.acquire(SECOND).close() : () -> access.run(SECOND, h -> {});
-          call.run();
+    Pair.run(pair -> {
+      Stuck stuck = Stuck.under(lost, pair);
+      expire(pair, stuck.hold());
+      CoordinatedAccess access = wanted.of(pair.anna);
+      Pair.Step call =
+          isAcquire ? () -> access.acquire(SECOND).close() : () -> access.run(SECOND, h -> {});
+      call.run();
 
-          var unused = lost.of(pair.bert).acquire(WAIT);
+      var unused = lost.of(pair.bert).acquire(WAIT);
 
-          assertThatThrownBy(call::run)
-              .isInstanceOf(TimeoutException.class)
-              .hasMessageContaining(" by bert");
-          stuck.end().complete(null);
-        });
+      assertThatThrownBy(call::run)
+          .isInstanceOf(TimeoutException.class)
+          .hasMessageContaining(" by bert");
+      stuck.end().complete(null);
+    });
   }
 }

@@ -121,202 +121,191 @@ class NestedWaitsSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {600, 2_000})
   void keepsItsPlaceAmongLongHoldsThatDoNotNest(int holdMillis) {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          for (Coordinator one : List.of(pair.anna, instance(pair), instance(pair))) {
-            takeTurns(one, "a", Duration.ofMillis(holdMillis));
-            takeTurns(one, "b", MOMENT);
-          }
-          pair.world.advance(MOMENT);
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      for (Coordinator one : List.of(pair.anna, instance(pair), instance(pair))) {
+        takeTurns(one, "a", Duration.ofMillis(holdMillis));
+        takeTurns(one, "b", MOMENT);
+      }
+      pair.world.advance(MOMENT);
 
-          for (int i = 0; i < 3; i++) {
-            Request.of(pair, pair.bert, "a", "b").assertKeepsItsPlace(pair);
-          }
-        });
+      for (int i = 0; i < 3; i++) {
+        Request.of(pair, pair.bert, "a", "b").assertKeepsItsPlace(pair);
+      }
+    });
   }
 
   @Test
   void keepsItsPlaceBehindARequestThatWaitsInAMovingQueue() {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          for (Coordinator one : List.of(instance(pair), instance(pair), instance(pair))) {
-            takeTurns(one, "c", SECOND.multipliedBy(2));
-          }
-          pair.world.advance(MOMENT);
-          Request first = Request.of(pair, pair.anna, "a", "c");
-          Request second = Request.of(pair, pair.bert, "b", "a");
-          takeTurns(pair.anna, "b", MOMENT);
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      for (Coordinator one : List.of(instance(pair), instance(pair), instance(pair))) {
+        takeTurns(one, "c", SECOND.multipliedBy(2));
+      }
+      pair.world.advance(MOMENT);
+      Request first = Request.of(pair, pair.anna, "a", "c");
+      Request second = Request.of(pair, pair.bert, "b", "a");
+      takeTurns(pair.anna, "b", MOMENT);
 
-          first.assertKeepsItsPlace(pair);
-          second.assertKeepsItsPlace(pair);
-        });
+      first.assertKeepsItsPlace(pair);
+      second.assertKeepsItsPlace(pair);
+    });
   }
 
   @Test
   void keepsItsPlaceBesideNestedLocksThatFormNoCycle() {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          for (Coordinator one : List.of(pair.anna, instance(pair), instance(pair))) {
-            Pair.Step insideA = () -> one.locks("x", "y").run(WAIT, hold -> sleep(one, PROMPT));
-            forever(one, () -> one.lock("a").run(WAIT, hold -> insideA.run()));
-            forever(one, insideA);
-            Pair.Step takeB = () -> one.lock("b").run(WAIT, hold -> sleep(one, MOMENT));
-            forever(one, () -> one.lock("unrelated").run(WAIT, hold -> takeB.run()));
-          }
-          pair.world.advance(MOMENT);
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      for (Coordinator one : List.of(pair.anna, instance(pair), instance(pair))) {
+        Pair.Step insideA = () -> one.locks("x", "y").run(WAIT, hold -> sleep(one, PROMPT));
+        forever(one, () -> one.lock("a").run(WAIT, hold -> insideA.run()));
+        forever(one, insideA);
+        Pair.Step takeB = () -> one.lock("b").run(WAIT, hold -> sleep(one, MOMENT));
+        forever(one, () -> one.lock("unrelated").run(WAIT, hold -> takeB.run()));
+      }
+      pair.world.advance(MOMENT);
 
-          for (int i = 0; i < 2; i++) {
-            Request.of(pair, pair.bert, "a", "b").assertKeepsItsPlace(pair);
-          }
-        });
+      for (int i = 0; i < 2; i++) {
+        Request.of(pair, pair.bert, "a", "b").assertKeepsItsPlace(pair);
+      }
+    });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void givesWayToItsHolderAlsoIfThatWaitsBehindASibling(boolean hasSibling) {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          CompletableFuture<Void> go = new CompletableFuture<>();
-          var nested = nest(pair, pair.anna, "n1", "n2", go);
-          Request request = Request.of(pair, pair.bert, "n1", "n2");
-          if (hasSibling) {
-            var unused = onThread(pair.anna, () -> pair.anna.lock("n2").run(hold -> {}));
-            pair.world.advance(MOMENT);
-          }
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      CompletableFuture<Void> go = new CompletableFuture<>();
+      var nested = nest(pair, pair.anna, "n1", "n2", go);
+      Request request = Request.of(pair, pair.bert, "n1", "n2");
+      if (hasSibling) {
+        var unused = onThread(pair.anna, () -> pair.anna.lock("n2").run(hold -> {}));
+        pair.world.advance(MOMENT);
+      }
 
-          go.complete(null);
+      go.complete(null);
 
-          assertEndsPromptly(pair, nested, request);
-        });
+      assertEndsPromptly(pair, nested, request);
+    });
   }
 
   @Test
   void givesWayInACycleThroughAThirdName() {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          Coordinator carl = instance(pair);
-          CompletableFuture<Void> go = new CompletableFuture<>();
-          var nested = nest(pair, pair.anna, "n1", "n2", go);
-          var unused = nest(pair, carl, "n2", "n3", go);
-          Request request = Request.of(pair, pair.bert, "n1", "n3");
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      Coordinator carl = instance(pair);
+      CompletableFuture<Void> go = new CompletableFuture<>();
+      var nested = nest(pair, pair.anna, "n1", "n2", go);
+      var unused = nest(pair, carl, "n2", "n3", go);
+      Request request = Request.of(pair, pair.bert, "n1", "n3");
 
-          go.complete(null);
+      go.complete(null);
 
-          assertEndsPromptly(pair, nested, request);
-        });
+      assertEndsPromptly(pair, nested, request);
+    });
   }
 
   @Test
   void givesWayInACycleThroughASecondRequest() {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          Coordinator carl = instance(pair);
-          CompletableFuture<Void> go = new CompletableFuture<>();
-          var nested = nest(pair, pair.anna, "n1", "n3", go);
-          Request first = Request.of(pair, pair.bert, "n1", "n2");
-          var unused = Request.of(pair, carl, "n2", "n3");
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      Coordinator carl = instance(pair);
+      CompletableFuture<Void> go = new CompletableFuture<>();
+      var nested = nest(pair, pair.anna, "n1", "n3", go);
+      Request first = Request.of(pair, pair.bert, "n1", "n2");
+      var unused = Request.of(pair, carl, "n2", "n3");
 
-          go.complete(null);
+      go.complete(null);
 
-          assertEndsPromptly(pair, nested, first);
-        });
+      assertEndsPromptly(pair, nested, first);
+    });
   }
 
   @Test
   void givesWayToAThreadThatNestsWithAcquire() {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          CoordinatedHold outer = pair.anna.lock("n1").acquire(WAIT);
-          Request request = Request.of(pair, pair.bert, "n1", "n2");
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      CoordinatedHold outer = pair.anna.lock("n1").acquire(WAIT);
+      Request request = Request.of(pair, pair.bert, "n1", "n2");
 
-          pair.anna.lock("n2").acquire(PROMPT).close();
-          pair.anna.locks("n2", "n3").run(SECOND, hold -> outer.close());
+      pair.anna.lock("n2").acquire(PROMPT).close();
+      pair.anna.locks("n2", "n3").run(SECOND, hold -> outer.close());
 
-          pair.world.await(request.token());
-        });
+      pair.world.await(request.token());
+    });
   }
 
   @Test
   void givesWayToAThreadThatNestsViewsOfMutexes() {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          Lock outer = pair.anna.lock("n1").async().asLock();
-          Lock inner = pair.anna.lock("n2").async().asLock();
-          outer.lock();
-          Request request = Request.of(pair, pair.bert, "n1", "n2");
-          Duration start = now(pair);
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      Lock outer = pair.anna.lock("n1").async().asLock();
+      Lock inner = pair.anna.lock("n2").async().asLock();
+      outer.lock();
+      Request request = Request.of(pair, pair.bert, "n1", "n2");
+      Duration start = now(pair);
 
-          inner.lock();
+      inner.lock();
 
-          assertThat(now(pair).minus(start)).isLessThan(PROMPT);
-          inner.unlock();
-          outer.unlock();
-          pair.world.await(request.token());
-        });
+      assertThat(now(pair).minus(start)).isLessThan(PROMPT);
+      inner.unlock();
+      outer.unlock();
+      pair.world.await(request.token());
+    });
   }
 
   @Test
   void aHoldCountsOnlyForItsOwnThreadAndUntilItIsClosed() {
-    Pair.run(
-        pair -> {
-          CoordinatedHold earlier = pair.anna.lock("a").acquire(WAIT);
-          pair.world.await(onThread(pair.anna, earlier::close));
-          List<CoordinatedHold> held = new ArrayList<>();
-          pair.world.await(onThread(pair.anna, () -> held.add(pair.anna.lock("a").acquire(WAIT))));
-          Request request = Request.of(pair, pair.bert, "a", "b");
-          Environment.of(pair.admin).after(SECOND, held.get(0)::release);
+    Pair.run(pair -> {
+      CoordinatedHold earlier = pair.anna.lock("a").acquire(WAIT);
+      pair.world.await(onThread(pair.anna, earlier::close));
+      List<CoordinatedHold> held = new ArrayList<>();
+      pair.world.await(onThread(pair.anna, () -> held.add(pair.anna.lock("a").acquire(WAIT))));
+      Request request = Request.of(pair, pair.bert, "a", "b");
+      Environment.of(pair.admin).after(SECOND, held.get(0)::release);
 
-          pair.anna.lock("b").run(WAIT, hold -> {});
+      pair.anna.lock("b").run(WAIT, hold -> {});
 
-          request.assertKeepsItsPlace(pair);
-        });
+      request.assertKeepsItsPlace(pair);
+    });
   }
 
   /** A {@link Mutex} writes the same keys as a thread of an earlier release. */
   @Test
   void givesWayToAnUnknownCycleAfterTwoSecondsAndThenDoublesThatTime() {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          Hold outer = pair.world.await(pair.anna.lock("a").async().acquire());
-          Mutex inner = pair.anna.lock("b").async();
-          Request request = Request.of(pair, pair.bert, "a", "b");
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      Hold outer = pair.world.await(pair.anna.lock("a").async().acquire());
+      Mutex inner = pair.anna.lock("b").async();
+      Request request = Request.of(pair, pair.bert, "a", "b");
 
-          for (int seconds : List.of(2, 4, 8)) {
-            Duration start = now(pair);
-            Hold hold = pair.world.await(inner.acquire());
-            assertThat(now(pair).minus(start))
-                .isBetween(SECOND.multipliedBy(seconds), SECOND.multipliedBy(seconds + 1));
-            pair.world.await(hold.release());
-            pair.world.advance(MOMENT);
-          }
+      for (int seconds : List.of(2, 4, 8)) {
+        Duration start = now(pair);
+        Hold hold = pair.world.await(inner.acquire());
+        assertThat(now(pair).minus(start))
+            .isBetween(SECOND.multipliedBy(seconds), SECOND.multipliedBy(seconds + 1));
+        pair.world.await(hold.release());
+        pair.world.advance(MOMENT);
+      }
 
-          pair.world.await(outer.release());
-          pair.world.await(request.token());
-        });
+      pair.world.await(outer.release());
+      pair.world.await(request.token());
+    });
   }
 
   @Test
   void aWaitNoteIsNoContenderAndNoInstanceOfAService() {
-    Pair.run(
-        pair -> {
-          CoordinatedHold held = pair.bert.lock("api/b").acquire(WAIT);
-          var nested = nest(pair, pair.anna, "a", "api/b", CompletableFuture.completedFuture(null));
-          pair.world.advance(SECOND);
+    Pair.run(pair -> {
+      CoordinatedHold held = pair.bert.lock("api/b").acquire(WAIT);
+      var nested = nest(pair, pair.anna, "a", "api/b", CompletableFuture.completedFuture(null));
+      pair.world.advance(SECOND);
 
-          assertThat(keys(pair, "api/b!about/waits-")).hasSize(1);
-          assertThat(keys(pair, "api/b/")).hasSize(2);
-          assertThat(pair.bert.service("api", Codec.UTF8).instances()).isEmpty();
-          held.close();
-          pair.world.await(nested);
-        });
+      assertThat(keys(pair, "api/b!about/waits-")).hasSize(1);
+      assertThat(keys(pair, "api/b/")).hasSize(2);
+      assertThat(pair.bert.service("api", Codec.UTF8).instances()).isEmpty();
+      held.close();
+      pair.world.await(nested);
+    });
   }
 }

@@ -27,57 +27,54 @@ class OwnWritesSimulationTest {
 
   @Test
   void everyObjectOfTheServiceShowsEachChange() {
-    Pair.run(
-        pair -> {
-          CoordinatedService<String> other =
-              pair.anna.service("shop", Codec.of(Bytes::of, Bytes::utf8));
-          CoordinatedService<String> shop = pair.anna.service("shop", Codec.UTF8);
-          CoordinatedService<String> parent = pair.anna.service("sh", Codec.UTF8);
-          for (int round = 0; round < 30; round++) {
-            changeAndLook(shop, round % 2 == 0 ? shop : other);
-            pair.world.advance(Duration.ofMillis(pair.world.random().nextInt(5)));
-          }
-          shop.register("a:3");
-          assertThat(shop.choose()).contains("a:3");
-          assertThat(parent.instances()).isEmpty();
-        });
+    Pair.run(pair -> {
+      CoordinatedService<String> other =
+          pair.anna.service("shop", Codec.of(Bytes::of, Bytes::utf8));
+      CoordinatedService<String> shop = pair.anna.service("shop", Codec.UTF8);
+      CoordinatedService<String> parent = pair.anna.service("sh", Codec.UTF8);
+      for (int round = 0; round < 30; round++) {
+        changeAndLook(shop, round % 2 == 0 ? shop : other);
+        pair.world.advance(Duration.ofMillis(pair.world.random().nextInt(5)));
+      }
+      shop.register("a:3");
+      assertThat(shop.choose()).contains("a:3");
+      assertThat(parent.instances()).isEmpty();
+    });
   }
 
   @Test
   void aServiceWithAShorterNameShowsNoChange() {
-    Pair.run(
-        pair -> {
-          CoordinatedService<String> all = pair.anna.service("api", Codec.UTF8);
-          CoordinatedService<String> second = pair.anna.service("api/v2", Codec.UTF8);
-          for (int round = 0; round < 30; round++) {
-            CoordinatedEntry<String> entry = second.register("a:1");
-            assertThat(all.instances()).isEmpty();
-            entry.close();
-          }
-        });
+    Pair.run(pair -> {
+      CoordinatedService<String> all = pair.anna.service("api", Codec.UTF8);
+      CoordinatedService<String> second = pair.anna.service("api/v2", Codec.UTF8);
+      for (int round = 0; round < 30; round++) {
+        CoordinatedEntry<String> entry = second.register("a:1");
+        assertThat(all.instances()).isEmpty();
+        entry.close();
+      }
+    });
   }
 
   @Test
   void anOwnWriteIsForgottenWithItsSessionOrItsHistory() {
-    Pair.run(
-        pair -> {
-          SimulatedBackup backup = pair.cluster.backup();
-          for (int i = 0; i < 20; i++) {
-            pair.world.await(pair.admin.kv().put("filler", "x"));
-          }
-          CoordinatedService<String> shop = pair.anna.service("shop", Codec.UTF8);
-          CoordinatedEntry<String> entry = shop.register("a:1");
+    Pair.run(pair -> {
+      SimulatedBackup backup = pair.cluster.backup();
+      for (int i = 0; i < 20; i++) {
+        pair.world.await(pair.admin.kv().put("filler", "x"));
+      }
+      CoordinatedService<String> shop = pair.anna.service("shop", Codec.UTF8);
+      CoordinatedEntry<String> entry = shop.register("a:1");
 
-          pair.endSessionOf(pair.anna);
-          pair.world.advance(WAIT);
-          assertThat(shop.instances()).containsExactly("a:1");
+      pair.endSessionOf(pair.anna);
+      pair.world.advance(WAIT);
+      assertThat(shop.instances()).containsExactly("a:1");
 
-          pair.cluster.restore(backup);
-          pair.world.advance(WAIT);
-          assertThat(shop.instances()).containsExactly("a:1");
-          entry.close();
-          changeAndLook(shop, shop);
-          assertThat(shop.instances()).isEmpty();
-        });
+      pair.cluster.restore(backup);
+      pair.world.advance(WAIT);
+      assertThat(shop.instances()).containsExactly("a:1");
+      entry.close();
+      changeAndLook(shop, shop);
+      assertThat(shop.instances()).isEmpty();
+    });
   }
 }

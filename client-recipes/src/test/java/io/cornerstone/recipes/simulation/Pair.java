@@ -76,15 +76,14 @@ final class Pair {
     CompletableFuture<Void> result = new CompletableFuture<>();
     Environment.of(of.client())
         .threads("caller")
-        .execute(
-            () -> {
-              try {
-                step.run();
-                result.complete(null);
-              } catch (Throwable e) {
-                result.completeExceptionally(e);
-              }
-            });
+        .execute(() -> {
+          try {
+            step.run();
+            result.complete(null);
+          } catch (Throwable e) {
+            result.completeExceptionally(e);
+          }
+        });
     return result;
   }
 

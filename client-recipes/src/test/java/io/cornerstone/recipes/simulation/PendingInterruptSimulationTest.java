@@ -20,30 +20,28 @@ class PendingInterruptSimulationTest {
 
   @Test
   void aTryWithATimeOfZeroThrows() {
-    Pair.run(
-        pair -> {
-          for (Lock lock :
-              List.of(pair.anna.lock("a").asLock(), pair.anna.lock("b").async().asLock())) {
-            lock.lock();
-            pair.world.await(onThread(pair.anna, () -> assertTimedTryThrows(lock)));
-            assertTimedTryThrows(lock);
-            lock.unlock();
-          }
-          assertThat(pair.keys("a/") + pair.keys("b/")).isZero();
-        });
+    Pair.run(pair -> {
+      for (Lock lock :
+          List.of(pair.anna.lock("a").asLock(), pair.anna.lock("b").async().asLock())) {
+        lock.lock();
+        pair.world.await(onThread(pair.anna, () -> assertTimedTryThrows(lock)));
+        assertTimedTryThrows(lock);
+        lock.unlock();
+      }
+      assertThat(pair.keys("a/") + pair.keys("b/")).isZero();
+    });
   }
 
   @Test
   void theOtherTriesAnswerAndKeepTheInterrupt() {
-    Pair.run(
-        pair -> {
-          CoordinatedLock lock = pair.anna.lock("a");
-          pair.world.await(onThread(pair.anna, lock.asLock()::lock));
-          Thread.currentThread().interrupt();
+    Pair.run(pair -> {
+      CoordinatedLock lock = pair.anna.lock("a");
+      pair.world.await(onThread(pair.anna, lock.asLock()::lock));
+      Thread.currentThread().interrupt();
 
-          assertThat(lock.asLock().tryLock()).isFalse();
-          assertThat(Pair.isFree(lock)).isFalse();
-          assertThat(Thread.interrupted()).isTrue();
-        });
+      assertThat(lock.asLock().tryLock()).isFalse();
+      assertThat(Pair.isFree(lock)).isFalse();
+      assertThat(Thread.interrupted()).isTrue();
+    });
   }
 }

@@ -215,66 +215,62 @@ class ReleaseUnderWorkSimulationTest {
   @ParameterizedTest
   @MethodSource("ways")
   void theSuccessorWaitsAndTheStackIsLoggedOnce(Way way) {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          try (CapturedLog log = new CapturedLog()) {
-            scene.assertWaitsForTheQuery(way.giveUp(scene));
-            assertThat(log.lines("Scene.query(")).hasSize(1);
-            assertThat(log.lines("still runs")).hasSize(1);
-          }
-        });
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      try (CapturedLog log = new CapturedLog()) {
+        scene.assertWaitsForTheQuery(way.giveUp(scene));
+        assertThat(log.lines("Scene.query(")).hasSize(1);
+        assertThat(log.lines("still runs")).hasSize(1);
+      }
+    });
   }
 
   @ParameterizedTest
   @MethodSource("ways")
   void onlyTheExpiryOfAClosedSessionOvertakesTheWork(Way way) {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          CompletableFuture<?> successor = way.giveUp(scene);
-          pair.world.advance(CALL_TIMEOUT.plus(SECOND));
-          Duration guaranteedUntil = pair.world.elapsed().plus(scene.anna.remaining());
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      CompletableFuture<?> successor = way.giveUp(scene);
+      pair.world.advance(CALL_TIMEOUT.plus(SECOND));
+      Duration guaranteedUntil = pair.world.elapsed().plus(scene.anna.remaining());
 
-          CompletableFuture<Void> closed = pair.anna.sessions().closeAsync();
+      CompletableFuture<Void> closed = pair.anna.sessions().closeAsync();
 
-          pair.world.await(successor);
-          assertThat(pair.world.elapsed()).isGreaterThan(guaranteedUntil.minus(SECOND));
-          pair.world.await(closed);
-        });
+      pair.world.await(successor);
+      assertThat(pair.world.elapsed()).isGreaterThan(guaranteedUntil.minus(SECOND));
+      pair.world.await(closed);
+    });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aClosedSessionIsRevokedWhenItsWorkHasEnded(boolean isReleasedFirst) {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
-          Hold hold = scene.queryUnder(new Mutex(session, NAME).acquire());
-          if (isReleasedFirst) {
-            scene.close(hold);
-          }
-          scene.close(session);
-          scene.assertWaitsForTheQuery(new Mutex(scene.bert, NAME).acquire());
-        });
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
+      Hold hold = scene.queryUnder(new Mutex(session, NAME).acquire());
+      if (isReleasedFirst) {
+        scene.close(hold);
+      }
+      scene.close(session);
+      scene.assertWaitsForTheQuery(new Mutex(scene.bert, NAME).acquire());
+    });
   }
 
   @Test
   void closingASessionStopsWorkThatObeysAndDeletesItsKey() {
-    Pair.run(
-        pair -> {
-          Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
-          Hold hold = pair.world.await(new Mutex(session, NAME).acquire());
-          CompletableFuture<Void> work =
-              onThread(pair.anna, () -> hold.call(() -> hangAndReturn(pair)));
-          pair.world.advance(SECOND);
+    Pair.run(pair -> {
+      Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
+      Hold hold = pair.world.await(new Mutex(session, NAME).acquire());
+      CompletableFuture<Void> work =
+          onThread(pair.anna, () -> hold.call(() -> hangAndReturn(pair)));
+      pair.world.advance(SECOND);
 
-          pair.world.await(session.closeAsync());
+      pair.world.await(session.closeAsync());
 
-          assertThat(work).isCompletedExceptionally();
-          assertThat(pair.keys(NAME + "/")).isZero();
-        });
+      assertThat(work).isCompletedExceptionally();
+      assertThat(pair.keys(NAME + "/")).isZero();
+    });
   }
 
   private static boolean hangAndReturn(Pair pair) throws InterruptedException {
@@ -284,217 +280,203 @@ class ReleaseUnderWorkSimulationTest {
 
   @Test
   void workCanCloseItsOwnSession() {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
-          Hold hold = pair.world.await(new Mutex(session, NAME).acquire());
-          var unused =
-              onThread(
-                  pair.anna,
-                  () ->
-                      hold.call(
-                          () -> {
-                            session.close();
-                            return scene.query();
-                          }));
-          pair.world.await(scene.begun);
-          assertThat(pair.keys(NAME + "/")).isZero();
-        });
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
+      Hold hold = pair.world.await(new Mutex(session, NAME).acquire());
+      var unused =
+          onThread(
+              pair.anna,
+              () ->
+                  hold.call(() -> {
+                    session.close();
+                    return scene.query();
+                  }));
+      pair.world.await(scene.begun);
+      assertThat(pair.keys(NAME + "/")).isZero();
+    });
   }
 
   @Test
   void workDoesNotWaitForADowngradeThatWaitsForIt() {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          WriteHold hold = pair.world.await(new ReadWriteLock(scene.anna, NAME).acquireWrite());
-          Callable<Boolean> work =
-              () -> {
-                try {
-                  return hangAndReturn(pair);
-                } finally {
-                  blockUntil(pair.anna, hold.downgrade());
-                }
-              };
-          var unused = onThread(pair.anna, () -> hold.call(work));
-          pair.world.advance(SECOND);
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      WriteHold hold = pair.world.await(new ReadWriteLock(scene.anna, NAME).acquireWrite());
+      Callable<Boolean> work =
+          () -> {
+            try {
+              return hangAndReturn(pair);
+            } finally {
+              blockUntil(pair.anna, hold.downgrade());
+            }
+          };
+      var unused = onThread(pair.anna, () -> hold.call(work));
+      pair.world.advance(SECOND);
 
-          CompletableFuture<Void> downgraded = hold.downgrade();
+      CompletableFuture<Void> downgraded = hold.downgrade();
 
-          pair.world.advance(WAIT);
-          assertThat(downgraded).isCompleted();
-        });
+      pair.world.advance(WAIT);
+      assertThat(downgraded).isCompleted();
+    });
   }
 
   @Test
   void aCoordinatorKeepsTheKeyOfAClosedHoldWhoseWorkStillRuns() {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          Hold hold = pair.anna.lock(NAME).acquire(WAIT);
-          scene.queryUnder(CompletableFuture.completedFuture(hold)).release();
-          scene.close(pair.anna);
-          assertThat(pair.keys(NAME + "/")).isOne();
-        });
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      Hold hold = pair.anna.lock(NAME).acquire(WAIT);
+      scene.queryUnder(CompletableFuture.completedFuture(hold)).release();
+      scene.close(pair.anna);
+      assertThat(pair.keys(NAME + "/")).isOne();
+    });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aForcedReleaseDoesNotWaitForTheTtl(boolean isReleasedFirst) {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
-          Hold hold = scene.queryUnder(new Mutex(session, NAME).acquire());
-          if (isReleasedFirst) {
-            scene.close(hold);
-          }
-          var unused = new Mutex(scene.bert, NAME).requestRelease("test", SECOND);
-          pair.world.advance(WAIT);
-          assertThat(pair.keys(NAME + "/")).isZero();
-        });
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
+      Hold hold = scene.queryUnder(new Mutex(session, NAME).acquire());
+      if (isReleasedFirst) {
+        scene.close(hold);
+      }
+      var unused = new Mutex(scene.bert, NAME).requestRelease("test", SECOND);
+      pair.world.advance(WAIT);
+      assertThat(pair.keys(NAME + "/")).isZero();
+    });
   }
 
   @Test
   void aForcedReleaseOfOneLockDoesNotWaitForTheOthersOfItsHold() {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
-          scene.close(scene.queryUnder(new MultiLock(session, List.of(NAME, "b")).acquire()));
-          var unused = new Mutex(scene.bert, NAME).requestRelease("test", SECOND);
-          pair.world.advance(WAIT);
-          assertThat(pair.keys(NAME + "/")).isZero();
-          scene.assertWaitsForTheQuery(new Mutex(scene.bert, "b").acquire());
-        });
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
+      scene.close(scene.queryUnder(new MultiLock(session, List.of(NAME, "b")).acquire()));
+      var unused = new Mutex(scene.bert, NAME).requestRelease("test", SECOND);
+      pair.world.advance(WAIT);
+      assertThat(pair.keys(NAME + "/")).isZero();
+      scene.assertWaitsForTheQuery(new Mutex(scene.bert, "b").acquire());
+    });
   }
 
   @Test
   void theDelayAfterALossBeginsAlthoughAReleaseWaits() {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          Mutex mutex = new Mutex(scene.anna, NAME).withDelayAfterLoss(SECOND);
-          scene.close(scene.queryUnder(mutex.acquire()));
-          pair.endSessionOf(pair.anna);
-          pair.world.await(new Mutex(scene.bert, NAME).acquire(WAIT.multipliedBy(2)));
-        });
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      Mutex mutex = new Mutex(scene.anna, NAME).withDelayAfterLoss(SECOND);
+      scene.close(scene.queryUnder(mutex.acquire()));
+      pair.endSessionOf(pair.anna);
+      pair.world.await(new Mutex(scene.bert, NAME).acquire(WAIT.multipliedBy(2)));
+    });
   }
 
   @Test
   void aVisibilityTimeoutEndsTheWaitOfARelease() {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          scene.queryUnderItem(QueueOptions.DEFAULT.withVisibilityTimeout(WAIT)).release();
-          CompletableFuture<?> next = scene.nextItem();
-          pair.world.advance(WAIT.minus(CALL_TIMEOUT));
-          assertThat(next).isNotDone();
-          pair.world.advance(CALL_TIMEOUT.multipliedBy(2));
-          assertThat(next).isCompleted();
-        });
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      scene.queryUnderItem(QueueOptions.DEFAULT.withVisibilityTimeout(WAIT)).release();
+      CompletableFuture<?> next = scene.nextItem();
+      pair.world.advance(WAIT.minus(CALL_TIMEOUT));
+      assertThat(next).isNotDone();
+      pair.world.advance(CALL_TIMEOUT.multipliedBy(2));
+      assertThat(next).isCompleted();
+    });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aCallbackCanWaitForTheReleaseOfItsOwnPartition(boolean isOnRevoked) {
-    Pair.run(
-        pair -> {
-          CompletableFuture<Void> returned = new CompletableFuture<>();
-          Consumer<PartitionHold> waits =
-              hold -> {
-                blockUntil(pair.anna, hold.release());
-                returned.complete(null);
-              };
-          pair.anna.partitions(
-              NAME,
-              1,
-              isOnRevoked ? listener(PartitionHold::release, waits) : listener(waits, hold -> {}));
-          pair.world.advance(WAIT);
-          assertThat(returned).isDone();
-        });
+    Pair.run(pair -> {
+      CompletableFuture<Void> returned = new CompletableFuture<>();
+      Consumer<PartitionHold> waits =
+          hold -> {
+            blockUntil(pair.anna, hold.release());
+            returned.complete(null);
+          };
+      pair.anna.partitions(
+          NAME,
+          1,
+          isOnRevoked ? listener(PartitionHold::release, waits) : listener(waits, hold -> {}));
+      pair.world.advance(WAIT);
+      assertThat(returned).isDone();
+    });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aReleaseInOnAssignedStillWaitsForOnRevoked(boolean isClose) {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          Consumer<PartitionHold> release = isClose ? PartitionHold::close : PartitionHold::release;
-          Partitions share =
-              pair.anna.partitions(NAME, 1, listener(release, hold -> scene.query()));
-          pair.world.await(scene.begun);
-          scene.close(share);
-          scene.assertWaitsForTheQuery(scene.nextOwner());
-        });
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      Consumer<PartitionHold> release = isClose ? PartitionHold::close : PartitionHold::release;
+      Partitions share = pair.anna.partitions(NAME, 1, listener(release, hold -> scene.query()));
+      pair.world.await(scene.begun);
+      scene.close(share);
+      scene.assertWaitsForTheQuery(scene.nextOwner());
+    });
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aCallbackThatReleasesItsOwnPartitionIsAwaited(boolean isOnRevoked) {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          Consumer<PartitionHold> releases =
-              hold -> {
-                hold.release();
-                scene.query();
-              };
-          Partitions share =
-              pair.anna.partitions(
-                  NAME,
-                  1,
-                  isOnRevoked
-                      ? listener(PartitionHold::close, releases)
-                      : listener(releases, hold -> {}));
-          pair.world.await(scene.begun);
-          scene.close(share);
-          scene.assertWaitsForTheQuery(scene.nextOwner());
-        });
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      Consumer<PartitionHold> releases =
+          hold -> {
+            hold.release();
+            scene.query();
+          };
+      Partitions share =
+          pair.anna.partitions(
+              NAME,
+              1,
+              isOnRevoked
+                  ? listener(PartitionHold::close, releases)
+                  : listener(releases, hold -> {}));
+      pair.world.await(scene.begun);
+      scene.close(share);
+      scene.assertWaitsForTheQuery(scene.nextOwner());
+    });
   }
 
   @Test
   void aClosedSessionIsRevokedWhenAnotherThreadHasUnlocked() {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
-          Lock lock = new Mutex(session, NAME).asLock();
-          var unused =
-              onThread(
-                  pair.anna,
-                  () -> {
-                    lock.lock();
-                    try {
-                      scene.query();
-                    } finally {
-                      lock.unlock();
-                    }
-                  });
-          pair.world.await(scene.begun);
-          scene.close(session);
-          scene.assertWaitsForTheQuery(new Mutex(scene.bert, NAME).acquire());
-        });
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
+      Lock lock = new Mutex(session, NAME).asLock();
+      var unused =
+          onThread(
+              pair.anna,
+              () -> {
+                lock.lock();
+                try {
+                  scene.query();
+                } finally {
+                  lock.unlock();
+                }
+              });
+      pair.world.await(scene.begun);
+      scene.close(session);
+      scene.assertWaitsForTheQuery(new Mutex(scene.bert, NAME).acquire());
+    });
   }
 
   @Test
   void aThreadCanCloseTheSessionOfItsOwnLock() {
-    Pair.run(
-        pair -> {
-          Scene scene = new Scene(pair);
-          Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
-          var unused =
-              onThread(
-                  pair.anna,
-                  () -> {
-                    new Mutex(session, NAME).asLock().lock();
-                    session.close();
-                    scene.query();
-                  });
-          pair.world.await(scene.begun);
-          assertThat(pair.keys(NAME + "/")).isZero();
-        });
+    Pair.run(pair -> {
+      Scene scene = new Scene(pair);
+      Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
+      var unused =
+          onThread(
+              pair.anna,
+              () -> {
+                new Mutex(session, NAME).asLock().lock();
+                session.close();
+                scene.query();
+              });
+      pair.world.await(scene.begun);
+      assertThat(pair.keys(NAME + "/")).isZero();
+    });
   }
 }

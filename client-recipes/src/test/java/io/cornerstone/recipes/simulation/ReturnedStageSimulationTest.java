@@ -41,20 +41,19 @@ class ReturnedStageSimulationTest {
 
   @Test
   void eachKindLastsUntilTheStageCompletes() {
-    Pair.run(
-        pair -> {
-          for (CoordinatedAccess access : Pair.kindsOfLock(pair.anna)) {
-            Call call = Call.begin(pair, access);
-            pair.world.advance(WAIT);
-            assertThat(call.end).isNotDone();
-            assertThat(pair.keys(call.key)).isOne();
+    Pair.run(pair -> {
+      for (CoordinatedAccess access : Pair.kindsOfLock(pair.anna)) {
+        Call call = Call.begin(pair, access);
+        pair.world.advance(WAIT);
+        assertThat(call.end).isNotDone();
+        assertThat(pair.keys(call.key)).isOne();
 
-            call.stage.complete("done");
+        call.stage.complete("done");
 
-            pair.world.await(call.end);
-            assertThat(pair.keys(call.key)).isZero();
-          }
-        });
+        pair.world.await(call.end);
+        assertThat(pair.keys(call.key)).isZero();
+      }
+    });
   }
 
   /** The contract of {@link CompletionStage} allows this. */
@@ -67,155 +66,145 @@ class ReturnedStageSimulationTest {
 
   @Test
   void aStageWithoutAFutureIsAwaited() {
-    Pair.run(
-        pair -> {
-          Call call = Call.begin(pair, pair.anna.lock("a"), new Inconvertible());
-          pair.world.advance(WAIT);
-          assertThat(isFree(pair.bert.lock("a"))).isFalse();
+    Pair.run(pair -> {
+      Call call = Call.begin(pair, pair.anna.lock("a"), new Inconvertible());
+      pair.world.advance(WAIT);
+      assertThat(isFree(pair.bert.lock("a"))).isFalse();
 
-          call.stage.completeExceptionally(new IOException());
+      call.stage.completeExceptionally(new IOException());
 
-          pair.world.await(call.end);
-          assertThat(isFree(pair.bert.lock("a"))).isTrue();
-        });
+      pair.world.await(call.end);
+      assertThat(isFree(pair.bert.lock("a"))).isTrue();
+    });
   }
 
   @Test
   void aLossEndsTheWaitForAStageWithoutAFuture() {
-    Pair.run(
-        pair -> {
-          Call call = Call.begin(pair, pair.anna.lock("a"), new Inconvertible());
+    Pair.run(pair -> {
+      Call call = Call.begin(pair, pair.anna.lock("a"), new Inconvertible());
 
-          pair.endSessionOf(pair.anna);
+      pair.endSessionOf(pair.anna);
 
-          assertThatThrownBy(() -> pair.world.await(call.end))
-              .hasCauseInstanceOf(HoldLostException.class)
-              .cause()
-              .hasCauseInstanceOf(InterruptedException.class);
-        });
+      assertThatThrownBy(() -> pair.world.await(call.end))
+          .hasCauseInstanceOf(HoldLostException.class)
+          .cause()
+          .hasCauseInstanceOf(InterruptedException.class);
+    });
   }
 
   @Test
   void theSimulationAwaitsAStageWithoutAFuture() {
-    Pair.run(
-        pair -> {
-          Inconvertible stage = new Inconvertible();
-          var unused = pair.admin.kv().get("a").thenRun(() -> stage.complete("done"));
+    Pair.run(pair -> {
+      Inconvertible stage = new Inconvertible();
+      var unused = pair.admin.kv().get("a").thenRun(() -> stage.complete("done"));
 
-          assertThat(pair.world.await(stage)).isEqualTo("done");
-        });
+      assertThat(pair.world.await(stage)).isEqualTo("done");
+    });
   }
 
   @Test
   void aStageThatFailsIsReturned() {
-    Pair.run(
-        pair -> {
-          Call call = Call.begin(pair, pair.anna.lock("a"));
+    Pair.run(pair -> {
+      Call call = Call.begin(pair, pair.anna.lock("a"));
 
-          call.stage.completeExceptionally(new IOException());
+      call.stage.completeExceptionally(new IOException());
 
-          pair.world.await(call.end);
-          assertThat(isFree(pair.bert.lock("a"))).isTrue();
-        });
+      pair.world.await(call.end);
+      assertThat(isFree(pair.bert.lock("a"))).isTrue();
+    });
   }
 
   @Test
   void aHoldTimeoutFailsTheCallWhenTheStageHasCompleted() {
-    Pair.run(
-        pair -> {
-          Call call = Call.begin(pair, pair.anna.lock("a").withHoldTimeout(SECOND));
-          pair.world.advance(WAIT);
-          assertThat(call.stage).isNotDone();
-          assertThat(isFree(pair.bert.lock("a"))).isFalse();
+    Pair.run(pair -> {
+      Call call = Call.begin(pair, pair.anna.lock("a").withHoldTimeout(SECOND));
+      pair.world.advance(WAIT);
+      assertThat(call.stage).isNotDone();
+      assertThat(isFree(pair.bert.lock("a"))).isFalse();
 
-          call.stage.complete("late");
+      call.stage.complete("late");
 
-          assertThatThrownBy(() -> pair.world.await(call.end))
-              .hasCauseInstanceOf(HoldTimeoutException.class);
-          assertThat(isFree(pair.bert.lock("a"))).isTrue();
-        });
+      assertThatThrownBy(() -> pair.world.await(call.end))
+          .hasCauseInstanceOf(HoldTimeoutException.class);
+      assertThat(isFree(pair.bert.lock("a"))).isTrue();
+    });
   }
 
   @Test
   void anInterruptKeepsTheLockAndStaysSet() {
-    Pair.run(
-        pair -> {
-          CompletableFuture<String> stage = new CompletableFuture<>();
-          CoordinatedHold.Computation<CompletionStage<String>, RuntimeException> work =
-              hold -> {
-                Thread.currentThread().interrupt();
-                return stage.minimalCompletionStage();
-              };
-          var call =
-              onThread(
-                  pair.anna,
-                  () -> {
-                    var unused = pair.anna.lock("a").call(WAIT, work);
-                    assertThat(Thread.interrupted()).isTrue();
-                  });
-          pair.world.advance(WAIT);
-          assertThat(isFree(pair.bert.lock("a"))).isFalse();
+    Pair.run(pair -> {
+      CompletableFuture<String> stage = new CompletableFuture<>();
+      CoordinatedHold.Computation<CompletionStage<String>, RuntimeException> work =
+          hold -> {
+            Thread.currentThread().interrupt();
+            return stage.minimalCompletionStage();
+          };
+      var call =
+          onThread(
+              pair.anna,
+              () -> {
+                var unused = pair.anna.lock("a").call(WAIT, work);
+                assertThat(Thread.interrupted()).isTrue();
+              });
+      pair.world.advance(WAIT);
+      assertThat(isFree(pair.bert.lock("a"))).isFalse();
 
-          stage.complete("done");
+      stage.complete("done");
 
-          pair.world.await(call);
-        });
+      pair.world.await(call);
+    });
   }
 
   @Test
   void anOutageCancelsTheStageBeforeAnotherHolderBegins() {
-    Pair.run(
-        pair -> {
-          Call call = Call.begin(pair, pair.anna.lock("a"));
+    Pair.run(pair -> {
+      Call call = Call.begin(pair, pair.anna.lock("a"));
 
-          pair.world.isolate(pair.annasProcess);
+      pair.world.isolate(pair.annasProcess);
 
-          pair.bert.lock("a").run(WAIT, hold -> assertThat(call.stage).isCancelled());
-          assertThatThrownBy(() -> pair.world.await(call.end))
-              .hasCauseInstanceOf(HoldLostException.class);
-        });
+      pair.bert.lock("a").run(WAIT, hold -> assertThat(call.stage).isCancelled());
+      assertThatThrownBy(() -> pair.world.await(call.end))
+          .hasCauseInstanceOf(HoldLostException.class);
+    });
   }
 
   @Test
   void aLossAfterAnInterruptCancelsTheStageAtOnce() {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          CompletableFuture<String> stage = new CompletableFuture<>();
-          CompletableFuture<CoordinatedHold> begun = new CompletableFuture<>();
-          CoordinatedHold.Computation<CompletionStage<String>, RuntimeException> work =
-              hold -> {
-                begun.complete(hold);
-                Thread.currentThread().interrupt();
-                return stage;
-              };
-          var call =
-              onThread(pair.anna, () -> assertThat(pair.anna.lock("a").call(WAIT, work)).isNull());
-          CoordinatedHold hold = pair.world.await(begun);
-          pair.world.advance(WAIT);
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      CompletableFuture<String> stage = new CompletableFuture<>();
+      CompletableFuture<CoordinatedHold> begun = new CompletableFuture<>();
+      CoordinatedHold.Computation<CompletionStage<String>, RuntimeException> work =
+          hold -> {
+            begun.complete(hold);
+            Thread.currentThread().interrupt();
+            return stage;
+          };
+      var call =
+          onThread(pair.anna, () -> assertThat(pair.anna.lock("a").call(WAIT, work)).isNull());
+      CoordinatedHold hold = pair.world.await(begun);
+      pair.world.advance(WAIT);
 
-          var unused = pair.admin.kv().delete(hold.key());
-          pair.world.await("the loss", () -> !hold.isHeld());
-          pair.world.advance(Duration.ofMillis(1));
+      var unused = pair.admin.kv().delete(hold.key());
+      pair.world.await("the loss", () -> !hold.isHeld());
+      pair.world.advance(Duration.ofMillis(1));
 
-          assertThat(stage).isCancelled();
-          assertThatThrownBy(() -> pair.world.await(call))
-              .hasCauseInstanceOf(HoldLostException.class);
-        });
+      assertThat(stage).isCancelled();
+      assertThatThrownBy(() -> pair.world.await(call)).hasCauseInstanceOf(HoldLostException.class);
+    });
   }
 
   @Test
   void closingLeavesTheLockToTheStageUntilTheSessionExpires() {
-    Pair.run(
-        pair -> {
-          Call call = Call.begin(pair, pair.anna.lock("a"));
+    Pair.run(pair -> {
+      Call call = Call.begin(pair, pair.anna.lock("a"));
 
-          pair.anna.close();
+      pair.anna.close();
 
-          assertThat(isFree(pair.bert.lock("a"))).isFalse();
-          assertThatThrownBy(() -> pair.world.await(call.end))
-              .hasCauseInstanceOf(HoldLostException.class);
-          assertThat(call.stage).isCancelled();
-        });
+      assertThat(isFree(pair.bert.lock("a"))).isFalse();
+      assertThatThrownBy(() -> pair.world.await(call.end))
+          .hasCauseInstanceOf(HoldLostException.class);
+      assertThat(call.stage).isCancelled();
+    });
   }
 }

@@ -237,14 +237,13 @@ class SetPermitsFaultSimulationTest {
         unlessFrozen(app, 2_000, () -> cancel(request));
       }
       var unused =
-          request.result.whenComplete(
-              (hold, failure) -> {
-                if (failure == null && hold.isPresent()) {
-                  admitted(request, hold.get());
-                } else {
-                  refused(request, failure);
-                }
-              });
+          request.result.whenComplete((hold, failure) -> {
+            if (failure == null && hold.isPresent()) {
+              admitted(request, hold.get());
+            } else {
+              refused(request, failure);
+            }
+          });
     }
 
     /** At the end, a cancellation could free a waiter that is stuck. */
@@ -285,12 +284,11 @@ class SetPermitsFaultSimulationTest {
               .client()
               .kv()
               .get(QUEUE, GetOptions.DEFAULT.withCreateRevision(0, token))
-              .thenAccept(
-                  read -> {
-                    if (read.kvs().size() > allowed) {
-                      error("admitted with %d keys, of %d".formatted(read.kvs().size(), allowed));
-                    }
-                  });
+              .thenAccept(read -> {
+                if (read.kvs().size() > allowed) {
+                  error("admitted with %d keys, of %d".formatted(read.kvs().size(), allowed));
+                }
+              });
       unlessFrozen(
           app,
           600,
@@ -332,13 +330,12 @@ class SetPermitsFaultSimulationTest {
 
     private App ownerOf(KeyValue kv) {
       return apps.values().stream()
-          .filter(
-              app ->
-                  app.coordinator
-                      .sessions()
-                      .current()
-                      .filter(session -> session.leaseId().equals(kv.lease()))
-                      .isPresent())
+          .filter(app ->
+              app.coordinator
+                  .sessions()
+                  .current()
+                  .filter(session -> session.leaseId().equals(kv.lease()))
+                  .isPresent())
           .findFirst()
           .orElseThrow();
     }

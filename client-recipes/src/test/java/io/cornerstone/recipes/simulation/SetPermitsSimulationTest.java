@@ -36,11 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SetPermitsSimulationTest {
   /** Each step must end within a second. */
   private static void run(Pair.Script script) {
-    Pair.run(
-        pair -> {
-          RareDelays.switchOff(pair.world);
-          script.run(pair);
-        });
+    Pair.run(pair -> {
+      RareDelays.switchOff(pair.world);
+      script.run(pair);
+    });
   }
 
   /** Makes requests for one permit, each of which has its key before the next begins. */
@@ -72,258 +71,242 @@ class SetPermitsSimulationTest {
 
   @Test
   void aHigherNumberAdmitsTheOldestWaitersInTheirPlaces() {
-    run(
-        pair -> {
-          CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 1);
-          List<CompletableFuture<Hold>> requests = ask(pair, semaphore, 4);
-          long secondPlace = queue(pair).get(1).createRevision();
+    run(pair -> {
+      CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 1);
+      List<CompletableFuture<Hold>> requests = ask(pair, semaphore, 4);
+      long secondPlace = queue(pair).get(1).createRevision();
 
-          semaphore.setPermits(3);
+      semaphore.setPermits(3);
 
-          assertThat(admitted(pair, requests)).containsExactly(true, true, true, false);
-          assertThat(requests.get(1).join().fencingToken()).isEqualTo(secondPlace);
-          assertThat(storedNumbers(pair)).containsExactly("1", "3", "3", "3");
-        });
+      assertThat(admitted(pair, requests)).containsExactly(true, true, true, false);
+      assertThat(requests.get(1).join().fencingToken()).isEqualTo(secondPlace);
+      assertThat(storedNumbers(pair)).containsExactly("1", "3", "3", "3");
+    });
   }
 
   @Test
   void afterALowerNumberHoldersKeepTheirPermitsAndWaitersEnterOneByOne() {
-    run(
-        pair -> {
-          CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
-          List<CompletableFuture<Hold>> holders = ask(pair, semaphore, 3);
-          List<CompletableFuture<Hold>> waiters = ask(pair, semaphore, 2);
+    run(pair -> {
+      CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
+      List<CompletableFuture<Hold>> holders = ask(pair, semaphore, 3);
+      List<CompletableFuture<Hold>> waiters = ask(pair, semaphore, 2);
 
-          semaphore.setPermits(1);
+      semaphore.setPermits(1);
 
-          for (CompletableFuture<Hold> holder : holders) {
-            assertThat(admitted(pair, waiters)).containsExactly(false, false);
-            assertThat(holder.join().isHeld()).isTrue();
-            holder.join().release();
-          }
-          assertThat(admitted(pair, waiters)).containsExactly(true, false);
-        });
+      for (CompletableFuture<Hold> holder : holders) {
+        assertThat(admitted(pair, waiters)).containsExactly(false, false);
+        assertThat(holder.join().isHeld()).isTrue();
+        holder.join().release();
+      }
+      assertThat(admitted(pair, waiters)).containsExactly(true, false);
+    });
   }
 
   @Test
   void theNumberAppliesToAllObjectsOfThatNameInThisCoordinatorOnly() {
-    run(
-        pair -> {
-          CoordinatedSemaphore earlier = pair.anna.semaphore("s", 2);
-          CoordinatedAccess two = earlier.taking(2);
-          Semaphore async = earlier.async();
-          CoordinatedHold first = two.acquire(WAIT);
+    run(pair -> {
+      CoordinatedSemaphore earlier = pair.anna.semaphore("s", 2);
+      CoordinatedAccess two = earlier.taking(2);
+      Semaphore async = earlier.async();
+      CoordinatedHold first = two.acquire(WAIT);
 
-          pair.anna.semaphore("s", 1).setPermits(5);
+      pair.anna.semaphore("s", 1).setPermits(5);
 
-          assertThat(isFree(earlier)).isTrue();
-          assertThat(isFree(two)).isTrue();
-          assertThat(isFree(pair.anna.semaphore("s", 1).taking(3))).isTrue();
-          assertThat(isFree(pair.anna.semaphore("s", 9).taking(4))).isFalse();
-          pair.world.await(pair.world.await(async.acquire(3)).release());
-          assertThat(isFree(pair.bert.semaphore("s", 2))).isFalse();
-          assertThatIllegalArgumentException()
-              .isThrownBy(() -> pair.anna.semaphore("other", 1).taking(2));
+      assertThat(isFree(earlier)).isTrue();
+      assertThat(isFree(two)).isTrue();
+      assertThat(isFree(pair.anna.semaphore("s", 1).taking(3))).isTrue();
+      assertThat(isFree(pair.anna.semaphore("s", 9).taking(4))).isFalse();
+      pair.world.await(pair.world.await(async.acquire(3)).release());
+      assertThat(isFree(pair.bert.semaphore("s", 2))).isFalse();
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> pair.anna.semaphore("other", 1).taking(2));
 
-          pair.endSessionOf(pair.anna);
-          pair.world.await(first.lost());
-          earlier.taking(5).run(WAIT, permits -> {});
-        });
+      pair.endSessionOf(pair.anna);
+      pair.world.await(first.lost());
+      earlier.taking(5).run(WAIT, permits -> {});
+    });
   }
 
   @Test
   void aWaiterForMoreThanTheNewNumberFailsAndSoDoLaterCalls() {
-    run(
-        pair -> {
-          CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
-          CoordinatedAccess three = semaphore.taking(3);
-          var unused = semaphore.acquire(WAIT);
-          CompletableFuture<Void> large = onThread(pair.anna, () -> three.run(WAIT, all -> {}));
-          pair.world.advance(SECOND);
-          List<CompletableFuture<Hold>> behind = ask(pair, semaphore, 1);
+    run(pair -> {
+      CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
+      CoordinatedAccess three = semaphore.taking(3);
+      var unused = semaphore.acquire(WAIT);
+      CompletableFuture<Void> large = onThread(pair.anna, () -> three.run(WAIT, all -> {}));
+      pair.world.advance(SECOND);
+      List<CompletableFuture<Hold>> behind = ask(pair, semaphore, 1);
 
-          semaphore.setPermits(2);
+      semaphore.setPermits(2);
 
-          assertThatThrownBy(() -> pair.world.await(large))
-              .cause()
-              .isInstanceOf(IllegalArgumentException.class)
-              .hasMessage(
-                  "the request is for 3 permits, but setPermits has left the semaphore s only 2");
-          assertThat(admitted(pair, behind)).containsExactly(true);
-          assertThatIllegalArgumentException().isThrownBy(() -> three.run(WAIT, all -> {}));
-          assertThatIllegalArgumentException().isThrownBy(() -> isFree(three));
-          assertThatIllegalArgumentException().isThrownBy(() -> semaphore.taking(3));
-          assertThat(pair.keys("s/")).isEqualTo(2);
+      assertThatThrownBy(() -> pair.world.await(large))
+          .cause()
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessage(
+              "the request is for 3 permits, but setPermits has left the semaphore s only 2");
+      assertThat(admitted(pair, behind)).containsExactly(true);
+      assertThatIllegalArgumentException().isThrownBy(() -> three.run(WAIT, all -> {}));
+      assertThatIllegalArgumentException().isThrownBy(() -> isFree(three));
+      assertThatIllegalArgumentException().isThrownBy(() -> semaphore.taking(3));
+      assertThat(pair.keys("s/")).isEqualTo(2);
 
-          semaphore.setPermits(5);
-          assertThat(isFree(three)).isTrue();
-        });
+      semaphore.setPermits(5);
+      assertThat(isFree(three)).isTrue();
+    });
   }
 
   @Test
   void aRequestThatBecomesTooLargeAsItsEntryIsAnsweredLeavesNoKeys() {
-    run(
-        pair -> {
-          CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
-          Semaphore async = semaphore.async();
-          pair.annasTap.beforeNextAnswer("commit", () -> semaphore.setPermits(2));
+    run(pair -> {
+      CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
+      Semaphore async = semaphore.async();
+      pair.annasTap.beforeNextAnswer("commit", () -> semaphore.setPermits(2));
 
-          CompletableFuture<Hold> large = async.acquire(3);
+      CompletableFuture<Hold> large = async.acquire(3);
 
-          assertThatThrownBy(() -> pair.world.await(large))
-              .hasCauseInstanceOf(IllegalArgumentException.class);
-          assertThat(storedNumbers(pair)).isEmpty();
-        });
+      assertThatThrownBy(() -> pair.world.await(large))
+          .hasCauseInstanceOf(IllegalArgumentException.class);
+      assertThat(storedNumbers(pair)).isEmpty();
+    });
   }
 
   @Test
   void theLargestRequestFollowsAChange() {
-    run(
-        pair -> {
-          int most = Semaphore.PERMITS_AT_ONCE_MAX;
-          CoordinatedSemaphore semaphore = pair.anna.semaphore("s", most);
-          var unused = semaphore.acquire(WAIT);
-          CompletableFuture<Hold> all = semaphore.async().acquire(most);
-          pair.world.advance(SECOND);
+    run(pair -> {
+      int most = Semaphore.PERMITS_AT_ONCE_MAX;
+      CoordinatedSemaphore semaphore = pair.anna.semaphore("s", most);
+      var unused = semaphore.acquire(WAIT);
+      CompletableFuture<Hold> all = semaphore.async().acquire(most);
+      pair.world.advance(SECOND);
 
-          semaphore.setPermits(most + 1);
+      semaphore.setPermits(most + 1);
 
-          Hold hold = pair.world.await(all);
-          assertThat(pair.world.await(pair.admin.txn().guardedBy(hold).commit()).succeeded())
-              .isTrue();
-        });
+      Hold hold = pair.world.await(all);
+      assertThat(pair.world.await(pair.admin.txn().guardedBy(hold).commit()).succeeded()).isTrue();
+    });
   }
 
   @ParameterizedTest
   @ValueSource(ints = {-1, 0, Semaphore.PERMITS_MAX + 1})
   void aNumberOutOfRangeIsRefusedAndChangesNothing(int permits) {
-    run(
-        pair -> {
-          CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 1);
+    run(pair -> {
+      CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 1);
 
-          assertThatIllegalArgumentException()
-              .isThrownBy(() -> semaphore.setPermits(permits))
-              .withMessage("permits must be from 1 to 10000: " + permits);
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> semaphore.setPermits(permits))
+          .withMessage("permits must be from 1 to 10000: " + permits);
 
-          assertThat(admitted(pair, ask(pair, semaphore, 2))).containsExactly(true, false);
-        });
+      assertThat(admitted(pair, ask(pair, semaphore, 2))).containsExactly(true, false);
+    });
   }
 
   @Test
   void withoutAnAnswerOfTheClusterTheCallReturnsAndATooLargeWaiterFails() {
-    run(
-        pair -> {
-          CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
-          var unused = semaphore.acquire(WAIT);
-          CompletableFuture<Hold> large = semaphore.async().acquire(3);
-          pair.world.advance(SECOND);
-          CompletableFuture<Void> gate = pair.annasTap.holdNext("commit");
-          Duration start = pair.world.elapsed();
+    run(pair -> {
+      CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
+      var unused = semaphore.acquire(WAIT);
+      CompletableFuture<Hold> large = semaphore.async().acquire(3);
+      pair.world.advance(SECOND);
+      CompletableFuture<Void> gate = pair.annasTap.holdNext("commit");
+      Duration start = pair.world.elapsed();
 
-          semaphore.setPermits(4);
-          assertThat(pair.world.elapsed()).isEqualTo(start);
-          pair.world.advance(SECOND);
-          semaphore.setPermits(2);
+      semaphore.setPermits(4);
+      assertThat(pair.world.elapsed()).isEqualTo(start);
+      pair.world.advance(SECOND);
+      semaphore.setPermits(2);
 
-          assertThatThrownBy(() -> pair.world.await(large))
-              .hasCauseInstanceOf(IllegalArgumentException.class);
-          gate.complete(null);
-          assertThat(storedNumbers(pair)).containsExactly("3");
-        });
+      assertThatThrownBy(() -> pair.world.await(large))
+          .hasCauseInstanceOf(IllegalArgumentException.class);
+      gate.complete(null);
+      assertThat(storedNumbers(pair)).containsExactly("3");
+    });
   }
 
   @Test
   void aWriteThatArrivesLateDoesNotReplaceANewerNumber() {
-    run(
-        pair -> {
-          CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
-          var unused = ask(pair, semaphore, 4);
-          CompletableFuture<Void> late =
-              pair.annasTap.delayNext(
-                  "commit", new IndeterminateException(StatusCode.UNAVAILABLE, null, "lost"));
-          semaphore.setPermits(2);
-          assertThat(storedNumbers(pair)).last().isEqualTo("2");
-          semaphore.setPermits(1);
-          assertThat(storedNumbers(pair)).last().isEqualTo("1");
+    run(pair -> {
+      CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
+      var unused = ask(pair, semaphore, 4);
+      CompletableFuture<Void> late =
+          pair.annasTap.delayNext(
+              "commit", new IndeterminateException(StatusCode.UNAVAILABLE, null, "lost"));
+      semaphore.setPermits(2);
+      assertThat(storedNumbers(pair)).last().isEqualTo("2");
+      semaphore.setPermits(1);
+      assertThat(storedNumbers(pair)).last().isEqualTo("1");
 
-          late.complete(null);
+      late.complete(null);
 
-          assertThat(storedNumbers(pair)).last().isEqualTo("1");
-        });
+      assertThat(storedNumbers(pair)).last().isEqualTo("1");
+    });
   }
 
   @Test
   void theNumberIsStoredAlthoughAnotherClientHasWrittenTheKey() {
-    run(
-        pair -> {
-          CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 2);
-          var unused = ask(pair, semaphore, 3);
-          KeyValue waiter = queue(pair).get(2);
-          pair.world.await(
-              pair.admin
-                  .kv()
-                  .put(waiter.key(), waiter.value(), PutOptions.DEFAULT.withIgnoreLease()));
+    run(pair -> {
+      CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 2);
+      var unused = ask(pair, semaphore, 3);
+      KeyValue waiter = queue(pair).get(2);
+      pair.world.await(
+          pair.admin.kv().put(waiter.key(), waiter.value(), PutOptions.DEFAULT.withIgnoreLease()));
 
-          semaphore.setPermits(1);
+      semaphore.setPermits(1);
 
-          assertThat(storedNumbers(pair)).containsExactly("2", "2", "1");
-        });
+      assertThat(storedNumbers(pair)).containsExactly("2", "2", "1");
+    });
   }
 
   @Test
   void theNumberAppliesAlthoughTheStoreIsFull() {
-    run(
-        pair -> {
-          CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 1);
-          List<CompletableFuture<Hold>> requests = ask(pair, semaphore, 2);
-          long member = pair.world.await(pair.admin.kv().get("any")).header().memberId();
-          pair.world.await(pair.admin.maintenance().raise(new Alarm(member, Alarm.Kind.NO_SPACE)));
+    run(pair -> {
+      CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 1);
+      List<CompletableFuture<Hold>> requests = ask(pair, semaphore, 2);
+      long member = pair.world.await(pair.admin.kv().get("any")).header().memberId();
+      pair.world.await(pair.admin.maintenance().raise(new Alarm(member, Alarm.Kind.NO_SPACE)));
 
-          semaphore.setPermits(2);
+      semaphore.setPermits(2);
 
-          assertThat(admitted(pair, requests)).containsExactly(true, true);
-          assertThat(storedNumbers(pair)).containsExactly("1", "1");
-        });
+      assertThat(admitted(pair, requests)).containsExactly(true, true);
+      assertThat(storedNumbers(pair)).containsExactly("1", "1");
+    });
   }
 
   @Test
   void differentNumbersCauseNoWarningAfterAChange() {
     try (CapturedLog log = new CapturedLog()) {
-      run(
-          pair -> {
-            CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 1);
-            List<CompletableFuture<Hold>> requests = ask(pair, semaphore, 3);
-            semaphore.setPermits(2);
-            requests.addAll(ask(pair, pair.anna.semaphore("s", 7), 1));
-            assertThat(admitted(pair, requests)).containsExactly(true, true, false, false);
-            assertThat(log.lines("the semaphore s")).isEmpty();
-          });
+      run(pair -> {
+        CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 1);
+        List<CompletableFuture<Hold>> requests = ask(pair, semaphore, 3);
+        semaphore.setPermits(2);
+        requests.addAll(ask(pair, pair.anna.semaphore("s", 7), 1));
+        assertThat(admitted(pair, requests)).containsExactly(true, true, false, false);
+        assertThat(log.lines("the semaphore s")).isEmpty();
+      });
     }
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 20})
   void aChangeCostsAboutThreeTransactionsForEachWaiterAndTheSameNumberNone(int permits) {
-    run(
-        pair -> {
-          SimulatedEtcd.only(); // The requests are counted.
-          int waiters = 30;
-          CoordinatedSemaphore semaphore = pair.anna.semaphore("s", permits);
-          var unused = ask(pair, semaphore, permits + waiters);
-          pair.world.advance(WAIT);
-          pair.annasTap.calls.clear();
+    run(pair -> {
+      SimulatedEtcd.only(); // The requests are counted.
+      int waiters = 30;
+      CoordinatedSemaphore semaphore = pair.anna.semaphore("s", permits);
+      var unused = ask(pair, semaphore, permits + waiters);
+      pair.world.advance(WAIT);
+      pair.annasTap.calls.clear();
 
-          semaphore.setPermits(permits);
-          pair.world.advance(SECOND);
-          assertThat(pair.annasTap.calls).doesNotContain("commit");
+      semaphore.setPermits(permits);
+      pair.world.advance(SECOND);
+      assertThat(pair.annasTap.calls).doesNotContain("commit");
 
-          semaphore.setPermits(permits + 1);
-          pair.world.advance(WAIT);
-          // One write, and one decision of up to two reads. A waiter decides a second time if the
-          // write of the waiter before it comes later.
-          assertThat(pair.annasTap.calls)
-              .filteredOn("commit"::equals)
-              .hasSizeBetween(2 * waiters, 5 * waiters);
-        });
+      semaphore.setPermits(permits + 1);
+      pair.world.advance(WAIT);
+      // One write, and one decision of up to two reads. A waiter decides a second time if the
+      // write of the waiter before it comes later.
+      assertThat(pair.annasTap.calls)
+          .filteredOn("commit"::equals)
+          .hasSizeBetween(2 * waiters, 5 * waiters);
+    });
   }
 }

@@ -57,116 +57,109 @@ class StuckReportSimulationTest {
 
   @Test
   void aHandlerIsNotStuckInTheReleaseOfItsLocks() {
-    Pair.run(
-        pair -> {
-          CompletableFuture<Void> begun = new CompletableFuture<>();
-          handle(
-              pair,
-              QueueOptions.DEFAULT,
-              () ->
-                  pair.anna
-                      .lock("a")
-                      .run(
-                          WAIT,
-                          lock -> pair.anna.semaphore("b", 2).run(WAIT, one -> obey(pair, begun))));
-          assertThat(reportsInOutage(pair, begun)).isEmpty();
-        });
+    Pair.run(pair -> {
+      CompletableFuture<Void> begun = new CompletableFuture<>();
+      handle(
+          pair,
+          QueueOptions.DEFAULT,
+          () ->
+              pair.anna
+                  .lock("a")
+                  .run(
+                      WAIT,
+                      lock -> pair.anna.semaphore("b", 2).run(WAIT, one -> obey(pair, begun))));
+      assertThat(reportsInOutage(pair, begun)).isEmpty();
+    });
   }
 
   @Test
   void aHandlerIsNotStuckInACloseAfterItsTimeout() {
-    Pair.run(
-        pair -> {
-          CompletableFuture<Void> begun = new CompletableFuture<>();
-          handle(
-              pair,
-              QueueOptions.DEFAULT.withTimeout(Duration.ofSeconds(2)),
-              () -> {
-                try (Hold unused = pair.anna.lock("a").acquire(WAIT)) {
-                  obey(pair, begun);
-                }
-              });
-          assertThat(reportsInOutage(pair, begun)).isEmpty();
-        });
+    Pair.run(pair -> {
+      CompletableFuture<Void> begun = new CompletableFuture<>();
+      handle(
+          pair,
+          QueueOptions.DEFAULT.withTimeout(Duration.ofSeconds(2)),
+          () -> {
+            try (Hold unused = pair.anna.lock("a").acquire(WAIT)) {
+              obey(pair, begun);
+            }
+          });
+      assertThat(reportsInOutage(pair, begun)).isEmpty();
+    });
   }
 
   @Test
   void aTaskIsNotStuckInItsLastCheckpoint() {
-    Pair.run(
-        pair -> {
-          CompletableFuture<Void> begun = new CompletableFuture<>();
-          pair.anna.partitions(
-              "p",
-              1,
-              (partition, hold) -> {
-                try {
-                  obey(pair, begun);
-                } finally {
-                  hold.saveCheckpoint(Bytes.of("last"));
-                }
-              });
-          assertThat(reportsInOutage(pair, begun)).isEmpty();
-        });
+    Pair.run(pair -> {
+      CompletableFuture<Void> begun = new CompletableFuture<>();
+      pair.anna.partitions(
+          "p",
+          1,
+          (partition, hold) -> {
+            try {
+              obey(pair, begun);
+            } finally {
+              hold.saveCheckpoint(Bytes.of("last"));
+            }
+          });
+      assertThat(reportsInOutage(pair, begun)).isEmpty();
+    });
   }
 
   @Test
   void onRevokedIsNotStuckInItsLastCheckpoint() {
-    Pair.run(
-        pair -> {
-          CompletableFuture<Void> begun = new CompletableFuture<>();
-          Partitions share =
-              pair.anna.partitions(
-                  "p",
-                  1,
-                  new Partitions.Listener() {
-                    @Override
-                    public void onAssigned(int partition, PartitionHold hold) {
-                      begun.complete(null);
-                    }
+    Pair.run(pair -> {
+      CompletableFuture<Void> begun = new CompletableFuture<>();
+      Partitions share =
+          pair.anna.partitions(
+              "p",
+              1,
+              new Partitions.Listener() {
+                @Override
+                public void onAssigned(int partition, PartitionHold hold) {
+                  begun.complete(null);
+                }
 
-                    @Override
-                    public void onRevoked(int partition, PartitionHold hold) {
-                      cleanUp(pair);
-                      hold.saveCheckpoint(Bytes.of("last"));
-                    }
-                  });
-          pair.world.await(begun);
-          var unused = onThread(pair.anna, share::close);
-          assertThat(reportsInOutage(pair, begun)).isEmpty();
-        });
+                @Override
+                public void onRevoked(int partition, PartitionHold hold) {
+                  cleanUp(pair);
+                  hold.saveCheckpoint(Bytes.of("last"));
+                }
+              });
+      pair.world.await(begun);
+      var unused = onThread(pair.anna, share::close);
+      assertThat(reportsInOutage(pair, begun)).isEmpty();
+    });
   }
 
   @Test
   void workIsNotStuckInAnInnerReleaseAfterItsHoldTimeout() {
-    Pair.run(
-        pair -> {
-          CompletableFuture<Void> begun = new CompletableFuture<>();
-          var outer = pair.anna.lock("a").withHoldTimeout(Duration.ofSeconds(2));
-          var unused =
-              onThread(
-                  pair.anna,
-                  () ->
-                      outer.run(WAIT, a -> pair.anna.lock("b").run(WAIT, b -> obey(pair, begun))));
-          assertThat(reportsInOutage(pair, begun)).isEmpty();
-        });
+    Pair.run(pair -> {
+      CompletableFuture<Void> begun = new CompletableFuture<>();
+      var outer = pair.anna.lock("a").withHoldTimeout(Duration.ofSeconds(2));
+      var unused =
+          onThread(
+              pair.anna,
+              () -> outer.run(WAIT, a -> pair.anna.lock("b").run(WAIT, b -> obey(pair, begun))));
+      assertThat(reportsInOutage(pair, begun)).isEmpty();
+    });
   }
 
   @Test
   void aHandlerThatHangsAfterTheReleaseIsStuck() {
-    Pair.run(
-        pair -> {
-          CompletableFuture<Void> begun = new CompletableFuture<>();
-          handle(
-              pair,
-              QueueOptions.DEFAULT,
-              () -> {
-                try {
-                  pair.anna.lock("a").run(WAIT, hold -> obey(pair, begun));
-                } finally {
-                  blockUntil(pair.anna, new CompletableFuture<>());
-                }
-              });
-          assertThat(reportsInOutage(pair, begun)).hasSize(1);
-        });
+    Pair.run(pair -> {
+      CompletableFuture<Void> begun = new CompletableFuture<>();
+      handle(
+          pair,
+          QueueOptions.DEFAULT,
+          () -> {
+            try {
+              pair.anna.lock("a").run(WAIT, hold -> obey(pair, begun));
+            } finally {
+              blockUntil(pair.anna, new CompletableFuture<>());
+            }
+          });
+      assertThat(reportsInOutage(pair, begun)).hasSize(1);
+    });
   }
 }

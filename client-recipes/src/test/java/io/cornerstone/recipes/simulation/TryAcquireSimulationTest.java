@@ -29,68 +29,62 @@ class TryAcquireSimulationTest {
 
   @Test
   void eachKindIsTakenOnlyIfItIsFreeAndAnyThreadClosesIt() {
-    Pair.run(
-        pair -> {
-          for (var kind : EXCLUSIVE) {
-            CoordinatedHold hold = kind.apply(pair.anna).tryAcquire().orElseThrow();
-            assertThat(hold.isHeld()).isTrue();
-            assertThat(kind.apply(pair.anna).tryAcquire()).isEmpty();
-            assertThat(kind.apply(pair.bert).tryAcquire()).isEmpty();
+    Pair.run(pair -> {
+      for (var kind : EXCLUSIVE) {
+        CoordinatedHold hold = kind.apply(pair.anna).tryAcquire().orElseThrow();
+        assertThat(hold.isHeld()).isTrue();
+        assertThat(kind.apply(pair.anna).tryAcquire()).isEmpty();
+        assertThat(kind.apply(pair.bert).tryAcquire()).isEmpty();
 
-            pair.world.await(onThread(pair.anna, hold::close));
+        pair.world.await(onThread(pair.anna, hold::close));
 
-            kind.apply(pair.bert).acquire(WAIT).close();
-          }
-        });
+        kind.apply(pair.bert).acquire(WAIT).close();
+      }
+    });
   }
 
   @Test
   void readersShareTheLock() {
-    Pair.run(
-        pair -> {
-          assertThat(pair.anna.readWriteLock("a").read().tryAcquire()).isPresent();
-          assertThat(pair.bert.readWriteLock("a").read().tryAcquire()).isPresent();
-          assertThat(pair.bert.readWriteLock("a").write().tryAcquire()).isEmpty();
-        });
+    Pair.run(pair -> {
+      assertThat(pair.anna.readWriteLock("a").read().tryAcquire()).isPresent();
+      assertThat(pair.bert.readWriteLock("a").read().tryAcquire()).isPresent();
+      assertThat(pair.bert.readWriteLock("a").write().tryAcquire()).isEmpty();
+    });
   }
 
   @Test
   void aTryInsideTheSameLockFindsItTaken() {
-    Pair.run(
-        pair -> {
-          for (var kind : EXCLUSIVE) {
-            CoordinatedAccess access = kind.apply(pair.anna);
-            access.run(WAIT, hold -> assertThat(access.tryAcquire()).isEmpty());
-          }
-        });
+    Pair.run(pair -> {
+      for (var kind : EXCLUSIVE) {
+        CoordinatedAccess access = kind.apply(pair.anna);
+        access.run(WAIT, hold -> assertThat(access.tryAcquire()).isEmpty());
+      }
+    });
   }
 
   @Test
   void anOutageIsNotTakenForAHolder() {
-    Pair.run(
-        pair -> {
-          pair.world.isolate(pair.annasProcess);
-          assertThatThrownBy(() -> pair.anna.lock("a").tryAcquire())
-              .isInstanceOf(TimeoutException.class);
-        });
+    Pair.run(pair -> {
+      pair.world.isolate(pair.annasProcess);
+      assertThatThrownBy(() -> pair.anna.lock("a").tryAcquire())
+          .isInstanceOf(TimeoutException.class);
+    });
   }
 
   @Test
   void aHoldTimeoutIsRefused() {
-    Pair.run(
-        pair ->
-            assertThatIllegalStateException()
-                .isThrownBy(() -> pair.anna.lock("a").withHoldTimeout(WAIT).tryAcquire())
-                .withMessageContaining("tryAcquire has none"));
+    Pair.run(pair ->
+        assertThatIllegalStateException()
+            .isThrownBy(() -> pair.anna.lock("a").withHoldTimeout(WAIT).tryAcquire())
+            .withMessageContaining("tryAcquire has none"));
   }
 
   @Test
   void aLimiterGrantsOnlyAPermitThatIsFree() {
-    Pair.run(
-        pair -> {
-          CoordinatedRateLimiter limiter = pair.anna.rateLimiter("api", 1, Duration.ofHours(1));
-          assertThat(limiter.tryAcquire()).isTrue();
-          assertThat(limiter.tryAcquire()).isFalse();
-        });
+    Pair.run(pair -> {
+      CoordinatedRateLimiter limiter = pair.anna.rateLimiter("api", 1, Duration.ofHours(1));
+      assertThat(limiter.tryAcquire()).isTrue();
+      assertThat(limiter.tryAcquire()).isFalse();
+    });
   }
 }

@@ -56,126 +56,118 @@ class WaitNoteFaultSimulationTest {
 
   @Test
   void goesAfterAnInterrupt() {
-    Pair.run(
-        pair -> {
-          holdBoth(pair, pair.anna);
-          long revision = pair.revision();
-          Environment.of(pair.admin).after(MOMENT, Thread.currentThread()::interrupt);
+    Pair.run(pair -> {
+      holdBoth(pair, pair.anna);
+      long revision = pair.revision();
+      Environment.of(pair.admin).after(MOMENT, Thread.currentThread()::interrupt);
 
-          assertThatThrownBy(() -> pair.anna.lock("b").run(WAIT, hold -> {}))
-              .isInstanceOf(InterruptedException.class);
+      assertThatThrownBy(() -> pair.anna.lock("b").run(WAIT, hold -> {}))
+          .isInstanceOf(InterruptedException.class);
 
-          assertNoteHasGone(pair, revision);
-        });
+      assertNoteHasGone(pair, revision);
+    });
   }
 
   @Test
   void goesAfterALostAnswerAndARefusedDeletion() {
-    Pair.run(
-        pair -> {
-          holdBoth(pair, pair.anna);
-          long revision = pair.revision();
-          pair.annasTap.loseNextAnswer("commit", UNKNOWN);
-          pair.annasTap.failNext("delete", DENIED);
+    Pair.run(pair -> {
+      holdBoth(pair, pair.anna);
+      long revision = pair.revision();
+      pair.annasTap.loseNextAnswer("commit", UNKNOWN);
+      pair.annasTap.failNext("delete", DENIED);
 
-          waitInVain(pair.anna);
+      waitInVain(pair.anna);
 
-          assertNoteHasGone(pair, revision);
-        });
+      assertNoteHasGone(pair, revision);
+    });
   }
 
   @Test
   void goesIfItsWriteArrivesAfterTheWait() {
-    Pair.run(
-        pair -> {
-          holdBoth(pair, pair.anna);
-          CompletableFuture<Void> arrival = pair.annasTap.delayNext("commit", UNKNOWN);
-          waitInVain(pair.anna);
-          pair.world.advance(MOMENT);
-          long revision = pair.revision();
+    Pair.run(pair -> {
+      holdBoth(pair, pair.anna);
+      CompletableFuture<Void> arrival = pair.annasTap.delayNext("commit", UNKNOWN);
+      waitInVain(pair.anna);
+      pair.world.advance(MOMENT);
+      long revision = pair.revision();
 
-          arrival.complete(null);
+      arrival.complete(null);
 
-          assertNoteHasGone(pair, revision);
-        });
+      assertNoteHasGone(pair, revision);
+    });
   }
 
   @Test
   void goesIfTheWaitEndsInAnOutage() {
-    Pair.run(
-        pair -> {
-          holdBoth(pair, pair.anna);
-          long revision = pair.revision();
-          Environment.of(pair.admin).after(MOMENT, () -> pair.world.isolate(pair.annasProcess));
-          waitInVain(pair.anna);
-          pair.world.advance(SECOND);
-          assertThat(pair.keys(NOTES)).isOne();
+    Pair.run(pair -> {
+      holdBoth(pair, pair.anna);
+      long revision = pair.revision();
+      Environment.of(pair.admin).after(MOMENT, () -> pair.world.isolate(pair.annasProcess));
+      waitInVain(pair.anna);
+      pair.world.advance(SECOND);
+      assertThat(pair.keys(NOTES)).isOne();
 
-          pair.world.heal();
+      pair.world.heal();
 
-          assertNoteHasGone(pair, revision);
-        });
+      assertNoteHasGone(pair, revision);
+    });
   }
 
   @Test
   void goesWhenTheNextProcessResumesTheLock() {
-    Pair.run(
-        pair -> {
-          Session first = pair.world.await(Session.open(pair.annasTap.client(), WAIT));
-          CoordinatedHold unusedHold = pair.bert.lock("a").acquire(WAIT);
-          var unusedRequest = new MultiLock(first, List.of("a", "b")).acquire();
-          pair.world.advance(MOMENT);
-          var unusedRival = onThread(pair.bert, () -> pair.bert.locks("b", "c").run(hold -> {}));
-          while (pair.keys(NOTES + first.leaseId().hex()) == 0) {
-            pair.world.advance(MOMENT);
-          }
-          pair.annasProcess.kill();
+    Pair.run(pair -> {
+      Session first = pair.world.await(Session.open(pair.annasTap.client(), WAIT));
+      CoordinatedHold unusedHold = pair.bert.lock("a").acquire(WAIT);
+      var unusedRequest = new MultiLock(first, List.of("a", "b")).acquire();
+      pair.world.advance(MOMENT);
+      var unusedRival = onThread(pair.bert, () -> pair.bert.locks("b", "c").run(hold -> {}));
+      while (pair.keys(NOTES + first.leaseId().hex()) == 0) {
+        pair.world.advance(MOMENT);
+      }
+      pair.annasProcess.kill();
 
-          Session next = pair.world.await(Session.resume(pair.admin, first.leaseId()));
-          for (String name : List.of("a", "b")) {
-            pair.world.await(new Mutex(next, name).resume()).ifPresent(Hold::release);
-          }
+      Session next = pair.world.await(Session.resume(pair.admin, first.leaseId()));
+      for (String name : List.of("a", "b")) {
+        pair.world.await(new Mutex(next, name).resume()).ifPresent(Hold::release);
+      }
 
-          pair.world.advance(SECOND);
-          assertThat(pair.keys(NOTES + first.leaseId().hex())).isZero();
-          assertThat(pair.keys("a!about/waits-" + first.leaseId().hex())).isZero();
-        });
+      pair.world.advance(SECOND);
+      assertThat(pair.keys(NOTES + first.leaseId().hex())).isZero();
+      assertThat(pair.keys("a!about/waits-" + first.leaseId().hex())).isZero();
+    });
   }
 
   @Test
   void isNotTriedAgainAfterADenialWithoutSelfDescription() {
-    Pair.run(
-        pair -> {
-          Coordinator quiet =
-              Coordinator.of(
-                  pair.annasTap.client(), CoordinatorOptions.DEFAULT.withSelfDescription(false));
-          holdBoth(pair, quiet);
-          pair.annasTap.calls.clear();
-          pair.annasTap.failNext("commit", DENIED);
+    Pair.run(pair -> {
+      Coordinator quiet =
+          Coordinator.of(
+              pair.annasTap.client(), CoordinatorOptions.DEFAULT.withSelfDescription(false));
+      holdBoth(pair, quiet);
+      pair.annasTap.calls.clear();
+      pair.annasTap.failNext("commit", DENIED);
 
-          waitInVain(quiet);
-          waitInVain(quiet);
+      waitInVain(quiet);
+      waitInVain(quiet);
 
-          assertThat(Collections.frequency(pair.annasTap.calls, "commit")).isOne();
-        });
+      assertThat(Collections.frequency(pair.annasTap.calls, "commit")).isOne();
+    });
   }
 
   @Test
   void doesNotGrowWithTheHoldsThatAThreadHasHandedOn() {
-    Pair.run(
-        pair -> {
-          for (int i = 0; i < 2 * MultiLock.NAMES_MAX; i++) {
-            CoordinatedHold unused = pair.anna.lock("order/" + i).acquire(WAIT);
-          }
-          holdBoth(pair, pair.anna);
-          var unused =
-              Environment.of(pair.admin).after(MOMENT, () -> pair.world.isolate(pair.annasProcess));
+    Pair.run(pair -> {
+      for (int i = 0; i < 2 * MultiLock.NAMES_MAX; i++) {
+        CoordinatedHold unused = pair.anna.lock("order/" + i).acquire(WAIT);
+      }
+      holdBoth(pair, pair.anna);
+      var unused =
+          Environment.of(pair.admin).after(MOMENT, () -> pair.world.isolate(pair.annasProcess));
 
-          waitInVain(pair.anna);
+      waitInVain(pair.anna);
 
-          var note = pair.world.await(pair.admin.kv().get(KeyRange.prefix(NOTES))).kvs().get(0);
-          assertThat(WaitNote.decode(note.value()).orElseThrow().held())
-              .hasSize(MultiLock.NAMES_MAX);
-        });
+      var note = pair.world.await(pair.admin.kv().get(KeyRange.prefix(NOTES))).kvs().get(0);
+      assertThat(WaitNote.decode(note.value()).orElseThrow().held()).hasSize(MultiLock.NAMES_MAX);
+    });
   }
 }

@@ -73,11 +73,10 @@ class WorkOverlapSimulationTest {
     private void round(String name, SimulatedProcess process, Client client) {
       var unused =
           Session.open(client, TTL)
-              .thenCompose(
-                  session ->
-                      acquire(session)
-                          .thenCompose(hold -> work(name, process, hold))
-                          .whenComplete((done, failure) -> session.closeAsync()))
+              .thenCompose(session ->
+                  acquire(session)
+                      .thenCompose(hold -> work(name, process, hold))
+                      .whenComplete((done, failure) -> session.closeAsync()))
               .whenComplete((done, failure) -> later(process, () -> round(name, process, client)));
     }
 
@@ -114,11 +113,10 @@ class WorkOverlapSimulationTest {
       SlowToStop work = new SlowToStop(process.executor(), TIME_TO_STOP);
       work.endAfter(upTo(10_000));
       var unused =
-          work.thenRun(
-              () -> {
-                atWork.remove(name);
-                stoppedCalls += work.isAskedToStop() ? 1 : 0;
-              });
+          work.thenRun(() -> {
+            atWork.remove(name);
+            stoppedCalls += work.isAskedToStop() ? 1 : 0;
+          });
       return work;
     }
   }

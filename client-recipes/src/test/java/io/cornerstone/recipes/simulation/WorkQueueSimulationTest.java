@@ -171,10 +171,9 @@ class WorkQueueSimulationTest {
         queue
             .take()
             .thenCompose(item -> item.ack(List.of(Op.put("results/" + item.payload(), "done"))))
-            .whenComplete(
-                (done, failure) -> {
-                  var unusedTimer =
-                      executor.schedule(() -> work(queue, executor), 100, TimeUnit.MILLISECONDS);
-                });
+            .whenComplete((done, failure) -> {
+              var unusedTimer =
+                  executor.schedule(() -> work(queue, executor), 100, TimeUnit.MILLISECONDS);
+            });
   }
 }

@@ -41,53 +41,47 @@ final class Worker {
   void start(Client client, ScheduledExecutorService executor) {
     var unused =
         Session.open(client, TTL)
-            .thenCompose(
-                session ->
-                    acquire(session)
-                        .thenCompose(hold -> work(client, executor, hold))
-                        .thenRun(() -> rounds++)
-                        .whenComplete((done, failure) -> session.closeAsync()))
-            .whenComplete(
-                (done, failure) -> {
-                  var unusedTimer =
-                      executor.schedule(() -> start(client, executor), 1, TimeUnit.SECONDS);
-                });
+            .thenCompose(session ->
+                acquire(session)
+                    .thenCompose(hold -> work(client, executor, hold))
+                    .thenRun(() -> rounds++)
+                    .whenComplete((done, failure) -> session.closeAsync()))
+            .whenComplete((done, failure) -> {
+              var unusedTimer =
+                  executor.schedule(() -> start(client, executor), 1, TimeUnit.SECONDS);
+            });
   }
 
   private CompletableFuture<Hold> acquire(Session session) {
     History.Running<Invocation> running = history.begin(name, Locks.acquire(NAME));
     return acquire
         .apply(session)
-        .thenApply(
-            hold -> {
-              if (hold.isHeld()) { // Otherwise it may have ended before this moment.
-                running.returned(hold.fencingToken());
-                history.begin("cluster", Locks.expire(NAME, hold.fencingToken()));
-              }
-              return hold;
-            });
+        .thenApply(hold -> {
+          if (hold.isHeld()) { // Otherwise it may have ended before this moment.
+            running.returned(hold.fencingToken());
+            history.begin("cluster", Locks.expire(NAME, hold.fencingToken()));
+          }
+          return hold;
+        });
   }
 
   private CompletableFuture<?> work(Client client, ScheduledExecutorService executor, Hold hold) {
     CompletableFuture<Void> pause = new CompletableFuture<>();
     var unused = executor.schedule(() -> pause.complete(null), 1, TimeUnit.SECONDS);
     return pause
-        .thenCompose(
-            done ->
-                history.callAsync(
-                    name,
-                    Locks.write(NAME, hold.fencingToken()),
-                    () ->
-                        client
-                            .txn()
-                            .guardedBy(hold)
-                            .then(Op.put("result", name))
-                            .commit()
-                            .thenApply(result -> result.succeeded())))
-        .thenCompose(
-            written ->
-                history.runAsync(
-                    name, Locks.release(NAME, hold.fencingToken()), () -> hold.release()));
+        .thenCompose(done ->
+            history.callAsync(
+                name,
+                Locks.write(NAME, hold.fencingToken()),
+                () ->
+                    client
+                        .txn()
+                        .guardedBy(hold)
+                        .then(Op.put("result", name))
+                        .commit()
+                        .thenApply(result -> result.succeeded())))
+        .thenCompose(written ->
+            history.runAsync(name, Locks.release(NAME, hold.fencingToken()), () -> hold.release()));
   }
 
   @Override

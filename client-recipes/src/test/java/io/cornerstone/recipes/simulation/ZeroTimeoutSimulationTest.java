@@ -47,93 +47,85 @@ class ZeroTimeoutSimulationTest {
 
   @Test
   void eachKindOfLockIsAcquiredIfItIsFree() {
-    Pair.run(
-        pair -> {
-          for (CoordinatedAccess access : Pair.kindsOfLock(pair.anna)) {
-            assertThat(access.<Boolean, RuntimeException>call(ZERO, Hold::isHeld)).isTrue();
-            access.acquire(ZERO).close();
-            assertThatIllegalArgumentException().isThrownBy(() -> access.acquire(NEGATIVE));
-          }
-        });
+    Pair.run(pair -> {
+      for (CoordinatedAccess access : Pair.kindsOfLock(pair.anna)) {
+        assertThat(access.<Boolean, RuntimeException>call(ZERO, Hold::isHeld)).isTrue();
+        access.acquire(ZERO).close();
+        assertThatIllegalArgumentException().isThrownBy(() -> access.acquire(NEGATIVE));
+      }
+    });
   }
 
   @Test
   void aLockThatIsTakenTimesOutAndNamesItsHolder() {
-    Pair.run(
-        pair -> {
-          try (CoordinatedHold unused = pair.bert.lock("a").acquire(WAIT)) {
-            assertThatThrownBy(() -> pair.anna.lock("a").run(ZERO, hold -> {}))
-                .isInstanceOf(TimeoutException.class)
-                .hasMessageContainingAll("within 0 s", "bert");
-          }
-          pair.anna.lock("a").run(WAIT, hold -> {});
-        });
+    Pair.run(pair -> {
+      try (CoordinatedHold unused = pair.bert.lock("a").acquire(WAIT)) {
+        assertThatThrownBy(() -> pair.anna.lock("a").run(ZERO, hold -> {}))
+            .isInstanceOf(TimeoutException.class)
+            .hasMessageContainingAll("within 0 s", "bert");
+      }
+      pair.anna.lock("a").run(WAIT, hold -> {});
+    });
   }
 
   @Test
   void anAsynchronousWaitMakesOneAttempt() {
-    Pair.run(
-        pair -> {
-          Session anna = pair.anna.sessions().current().orElseThrow();
-          Session bert = pair.bert.sessions().current().orElseThrow();
-          for (var acquire : ASYNCHRONOUS) {
-            assertThat(pair.world.await(acquire.apply(anna, ZERO)).isHeld()).isTrue();
-            assertThatThrownBy(() -> pair.world.await(acquire.apply(bert, ZERO)))
-                .hasCauseInstanceOf(TimeoutException.class);
-            assertThatIllegalArgumentException().isThrownBy(() -> acquire.apply(bert, NEGATIVE));
-          }
-        });
+    Pair.run(pair -> {
+      Session anna = pair.anna.sessions().current().orElseThrow();
+      Session bert = pair.bert.sessions().current().orElseThrow();
+      for (var acquire : ASYNCHRONOUS) {
+        assertThat(pair.world.await(acquire.apply(anna, ZERO)).isHeld()).isTrue();
+        assertThatThrownBy(() -> pair.world.await(acquire.apply(bert, ZERO)))
+            .hasCauseInstanceOf(TimeoutException.class);
+        assertThatIllegalArgumentException().isThrownBy(() -> acquire.apply(bert, NEGATIVE));
+      }
+    });
   }
 
   @Test
   void aBarrierIsReadOnce() {
-    Pair.run(
-        pair -> {
-          CoordinatedBarrier barrier = pair.anna.barrier("gate");
-          barrier.await(ZERO);
-          barrier.raise();
-          assertThatThrownBy(() -> barrier.await(ZERO)).isInstanceOf(TimeoutException.class);
-        });
+    Pair.run(pair -> {
+      CoordinatedBarrier barrier = pair.anna.barrier("gate");
+      barrier.await(ZERO);
+      barrier.raise();
+      assertThatThrownBy(() -> barrier.await(ZERO)).isInstanceOf(TimeoutException.class);
+    });
   }
 
   @Test
   void aDoubleBarrierAdmitsItsLastMember() {
-    Pair.run(
-        pair -> {
-          pair.anna.doubleBarrier("alone", 1).run(ZERO, () -> {});
-          assertThatThrownBy(() -> pair.anna.doubleBarrier("two", 2).enter(ZERO))
-              .isInstanceOf(TimeoutException.class);
-        });
+    Pair.run(pair -> {
+      pair.anna.doubleBarrier("alone", 1).run(ZERO, () -> {});
+      assertThatThrownBy(() -> pair.anna.doubleBarrier("two", 2).enter(ZERO))
+          .isInstanceOf(TimeoutException.class);
+    });
   }
 
   @Test
   void workRunsOnce() {
-    Pair.run(
-        pair -> {
-          assertThat(pair.anna.once("x", ZERO, hold -> Pair.sleep(pair.anna, SECOND))).isTrue();
-          assertThat(pair.bert.once("x", ZERO, hold -> {})).isFalse();
-        });
+    Pair.run(pair -> {
+      assertThat(pair.anna.once("x", ZERO, hold -> Pair.sleep(pair.anna, SECOND))).isTrue();
+      assertThat(pair.bert.once("x", ZERO, hold -> {})).isFalse();
+    });
   }
 
   @Test
   void onlyTheLeaderPassesAWaitForLeadership() {
-    Pair.run(
-        pair -> {
-          LeaderTask anna = pair.anna.lead("a", hold -> Pair.hang(pair.anna));
-          anna.awaitLeadership(WAIT);
-          LeaderTask bert = pair.bert.lead("a", hold -> Pair.hang(pair.bert));
+    Pair.run(pair -> {
+      LeaderTask anna = pair.anna.lead("a", hold -> Pair.hang(pair.anna));
+      anna.awaitLeadership(WAIT);
+      LeaderTask bert = pair.bert.lead("a", hold -> Pair.hang(pair.bert));
 
-          anna.awaitLeadership(ZERO);
-          assertThatThrownBy(() -> bert.awaitLeadership(ZERO)).isInstanceOf(TimeoutException.class);
-        });
+      anna.awaitLeadership(ZERO);
+      assertThatThrownBy(() -> bert.awaitLeadership(ZERO)).isInstanceOf(TimeoutException.class);
+    });
   }
 
   @Test
   void limitsOnWorkAndClosingRefuseIt() {
-    Pair.run(
-        pair ->
-            assertThatIllegalArgumentException()
-                .isThrownBy(() -> pair.anna.lock("a").withHoldTimeout(ZERO)));
+    Pair.run(pair ->
+        assertThatIllegalArgumentException()
+            .isThrownBy(() -> pair.anna.lock("a").withHoldTimeout(ZERO)));
     assertThatIllegalArgumentException().isThrownBy(() -> JobOptions.DEFAULT.withTimeout(ZERO));
     assertThatIllegalArgumentException().isThrownBy(() -> QueueOptions.DEFAULT.withTimeout(ZERO));
     assertThatIllegalArgumentException()

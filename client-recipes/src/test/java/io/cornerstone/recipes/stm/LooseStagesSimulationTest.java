@@ -44,33 +44,30 @@ class LooseStagesSimulationTest {
     loose.put(
         "follows allOf",
         tx -> CompletableFuture.allOf(tx.get(BERT), tx.get("fee")).thenRun(() -> tx.delete(BERT)));
-    simulate(
-        bank ->
-            loose.forEach(
-                (name, work) -> {
-                  assertThat(bank.failureOf(bank.stm.run(tx -> debit(tx, work))))
-                      .as(name)
-                      .isInstanceOf(IllegalStateException.class)
-                      .hasMessageContaining("thenCompose");
-                  assertThat(bank.failureOf(bank.stm.dryRun(tx -> debit(tx, work))))
-                      .as(name)
-                      .hasMessageContaining("thenCompose");
-                  assertThat(bank.balance(ANNA)).as(name).isEqualTo(1000);
-                }));
+    simulate(bank ->
+        loose.forEach((name, work) -> {
+          assertThat(bank.failureOf(bank.stm.run(tx -> debit(tx, work))))
+              .as(name)
+              .isInstanceOf(IllegalStateException.class)
+              .hasMessageContaining("thenCompose");
+          assertThat(bank.failureOf(bank.stm.dryRun(tx -> debit(tx, work))))
+              .as(name)
+              .hasMessageContaining("thenCompose");
+          assertThat(bank.balance(ANNA)).as(name).isEqualTo(1000);
+        }));
   }
 
   @Test
   void aRunningStageIsPartOfTheBody() {
-    simulate(
-        bank -> {
-          bank.commitAll(
-              1,
-              i ->
-                  bank.stm.run(
-                      tx -> debit(tx, same -> tx.get(ANNA).thenRunAsync(() -> tx.put(BERT, 1L)))));
-          assertThat(bank.balance(ANNA)).isEqualTo(999);
-          assertThat(bank.balance(BERT)).isEqualTo(1);
-        });
+    simulate(bank -> {
+      bank.commitAll(
+          1,
+          i ->
+              bank.stm.run(
+                  tx -> debit(tx, same -> tx.get(ANNA).thenRunAsync(() -> tx.put(BERT, 1L)))));
+      assertThat(bank.balance(ANNA)).isEqualTo(999);
+      assertThat(bank.balance(BERT)).isEqualTo(1);
+    });
   }
 
   @Test
@@ -84,65 +81,54 @@ class LooseStagesSimulationTest {
     loose.put("limited", tx -> tx.get(BERT).orTimeout(1, TimeUnit.MINUTES));
     loose.put("hangs", tx -> tx.get(BERT).thenCompose(to -> new CompletableFuture<>()));
     loose.put("logs slowly", tx -> tx.get(BERT).thenAcceptAsync(to -> {}, neverRun -> {}));
-    simulate(
-        bank -> {
-          loose.forEach(
-              (name, work) -> {
-                var run = bank.stm.run(tx -> debit(tx, work));
-                assertThat(bank.failureOf(run.orTimeout(900, TimeUnit.MILLISECONDS)))
-                    .as(name)
-                    .isNull();
-              });
-          assertThat(bank.balance(ANNA)).isEqualTo(1000 - loose.size());
-        });
+    simulate(bank -> {
+      loose.forEach((name, work) -> {
+        var run = bank.stm.run(tx -> debit(tx, work));
+        assertThat(bank.failureOf(run.orTimeout(900, TimeUnit.MILLISECONDS))).as(name).isNull();
+      });
+      assertThat(bank.balance(ANNA)).isEqualTo(1000 - loose.size());
+    });
   }
 
   @Test
   void doesNotWaitForAReadThatHasTimedOut() {
-    simulate(
-        bank -> {
-          Stm neverAnswered =
-              Stm.of(
-                  new Tap(
-                      bank.client,
-                      call -> call.is("get") ? new CompletableFuture<>() : call.proceed()));
-          List<UnaryOperator<CompletableFuture<Optional<Long>>>> limits =
-              List.of(
-                  read -> read.completeOnTimeout(Optional.empty(), 1, TimeUnit.SECONDS),
-                  read -> read.orTimeout(1, TimeUnit.SECONDS).exceptionally(e -> Optional.empty()));
-          for (var limit : limits) {
-            var run =
-                neverAnswered.run(
-                    tx -> limit.apply(tx.get(ANNA)).thenAccept(hint -> tx.put(BERT, 1L)));
-            assertThat(bank.failureOf(run.orTimeout(2, TimeUnit.SECONDS))).isNull();
-          }
-          assertThat(bank.balance(BERT)).isEqualTo(1);
+    simulate(bank -> {
+      Stm neverAnswered =
+          Stm.of(
+              new Tap(
+                  bank.client,
+                  call -> call.is("get") ? new CompletableFuture<>() : call.proceed()));
+      List<UnaryOperator<CompletableFuture<Optional<Long>>>> limits =
+          List.of(
+              read -> read.completeOnTimeout(Optional.empty(), 1, TimeUnit.SECONDS),
+              read -> read.orTimeout(1, TimeUnit.SECONDS).exceptionally(e -> Optional.empty()));
+      for (var limit : limits) {
+        var run =
+            neverAnswered.run(tx -> limit.apply(tx.get(ANNA)).thenAccept(hint -> tx.put(BERT, 1L)));
+        assertThat(bank.failureOf(run.orTimeout(2, TimeUnit.SECONDS))).isNull();
+      }
+      assertThat(bank.balance(BERT)).isEqualTo(1);
 
-          // A timeout runs all stages of its read before the body ends, as an answer does.
-          bank.world.await(
-              neverAnswered.run(
-                  tx -> {
-                    var read = limits.get(0).apply(tx.get(ANNA));
-                    var unused = read.thenRun(() -> tx.put(BERT, 2L));
-                    return read;
-                  }));
-          assertThat(bank.balance(BERT)).isEqualTo(2);
-        });
+      // A timeout runs all stages of its read before the body ends, as an answer does.
+      bank.world.await(
+          neverAnswered.run(tx -> {
+            var read = limits.get(0).apply(tx.get(ANNA));
+            var unused = read.thenRun(() -> tx.put(BERT, 2L));
+            return read;
+          }));
+      assertThat(bank.balance(BERT)).isEqualTo(2);
+    });
   }
 
   @Test
   void aLateReadAddsNoCondition() {
-    simulate(
-        bank -> {
-          bank.set(BERT, 1);
-          var plan =
-              bank.stm.dryRun(
-                  tx ->
-                      debit(
-                          tx,
-                          same -> tx.get("owner").thenCompose(name -> tx.range(KeyRange.all()))));
-          assertThat(bank.world.await(plan).compares()).hasSize(1);
-        });
+    simulate(bank -> {
+      bank.set(BERT, 1);
+      var plan =
+          bank.stm.dryRun(tx ->
+              debit(tx, same -> tx.get("owner").thenCompose(name -> tx.range(KeyRange.all()))));
+      assertThat(bank.world.await(plan).compares()).hasSize(1);
+    });
   }
 
   @Test
@@ -152,11 +138,10 @@ class LooseStagesSimulationTest {
     loose.put("limited and refused", tx -> tx.get(REFUSED).orTimeout(1, TimeUnit.MINUTES));
     loose.put("logs", tx -> tx.get(BERT).thenAccept(to -> {}));
     loose.put("logs later", tx -> tx.get(BERT).thenAcceptAsync(to -> {}));
-    simulate(
-        bank -> {
-          loose.values().forEach(work -> bank.world.await(bank.stm.run(tx -> debit(tx, work))));
-          assertThat(bank.balance(ANNA)).isEqualTo(1000 - loose.size());
-        });
+    simulate(bank -> {
+      loose.values().forEach(work -> bank.world.await(bank.stm.run(tx -> debit(tx, work))));
+      assertThat(bank.balance(ANNA)).isEqualTo(1000 - loose.size());
+    });
   }
 
   @Test
@@ -178,152 +163,135 @@ class LooseStagesSimulationTest {
           var unused = read.whenComplete((value, failure) -> {});
           return read;
         });
-    simulate(
-        bank -> {
-          for (var work : loose.values()) {
-            bank.world.await(
-                bank.stm.run(
-                    tx ->
-                        work.apply(tx).handle((value, failure) -> tx).thenCompose(Bank::transfer)));
-          }
-          assertThat(bank.balance(BERT)).isEqualTo(loose.size());
-        });
+    simulate(bank -> {
+      for (var work : loose.values()) {
+        bank.world.await(
+            bank.stm.run(
+                tx -> work.apply(tx).handle((value, failure) -> tx).thenCompose(Bank::transfer)));
+      }
+      assertThat(bank.balance(BERT)).isEqualTo(loose.size());
+    });
   }
 
   @Test
   void commitsDespiteASlowBranchOfAnAnsweredRead() {
-    commitsAfter(
-        tx -> {
-          CompletableFuture<?> read = tx.get(ANNA);
-          var unused = read.thenAcceptAsync(logged -> {}, neverRun -> {});
-          CompletableFuture<?> other = tx.get(BERT);
-          unused = other.thenAcceptAsync(logged -> {}, neverRun -> {});
-          return read.thenCombine(CompletableFuture.allOf(other), (anna, nothing) -> anna);
-        });
+    commitsAfter(tx -> {
+      CompletableFuture<?> read = tx.get(ANNA);
+      var unused = read.thenAcceptAsync(logged -> {}, neverRun -> {});
+      CompletableFuture<?> other = tx.get(BERT);
+      unused = other.thenAcceptAsync(logged -> {}, neverRun -> {});
+      return read.thenCombine(CompletableFuture.allOf(other), (anna, nothing) -> anna);
+    });
   }
 
   @Test
   void commitsWithoutAValueThatTheBodyDidNotNeed() {
-    commitsAfter(
-        tx -> {
-          var unused = tx.get("missing").thenApply(found -> found.orElseThrow());
-          return tx.get(ANNA);
-        });
+    commitsAfter(tx -> {
+      var unused = tx.get("missing").thenApply(found -> found.orElseThrow());
+      return tx.get(ANNA);
+    });
   }
 
   @Test
   void commitsAfterAFailureThatAnAdapterHasPassedOn() {
-    commitsAfter(
-        tx -> {
-          CompletableFuture<Throwable> adapter = new CompletableFuture<>();
-          var unused = tx.get(REFUSED).whenComplete((value, failure) -> adapter.complete(failure));
-          return adapter;
-        });
+    commitsAfter(tx -> {
+      CompletableFuture<Throwable> adapter = new CompletableFuture<>();
+      var unused = tx.get(REFUSED).whenComplete((value, failure) -> adapter.complete(failure));
+      return adapter;
+    });
   }
 
   @Test
   void commitsIfALongBranchInheritsAHandledFailure() {
-    commitsAfter(
-        tx -> {
-          CompletableFuture<?> read = tx.get(REFUSED);
-          var unused = read.thenApply(String::valueOf).thenAccept(logged -> {});
-          return read.exceptionally(failure -> null);
-        });
+    commitsAfter(tx -> {
+      CompletableFuture<?> read = tx.get(REFUSED);
+      var unused = read.thenApply(String::valueOf).thenAccept(logged -> {});
+      return read.exceptionally(failure -> null);
+    });
   }
 
   @Test
   void commitsIfABranchInheritsAFailureThatIsHandledBehindAllOf() {
-    commitsAfter(
-        tx -> {
-          CompletableFuture<?> read = tx.get(REFUSED);
-          var unused = read.thenAccept(logged -> {});
-          return CompletableFuture.allOf(read).exceptionally(failure -> null);
-        });
+    commitsAfter(tx -> {
+      CompletableFuture<?> read = tx.get(REFUSED);
+      var unused = read.thenAccept(logged -> {});
+      return CompletableFuture.allOf(read).exceptionally(failure -> null);
+    });
   }
 
   @Test
   void commitsAfterATimeoutOfAnActionThatIsHandledBeforeAllOf() {
-    commitsAfter(
-        tx -> {
-          CompletableFuture<?> action =
-              tx.get(BERT).thenAccept(to -> {}).orTimeout(1, TimeUnit.NANOSECONDS);
-          return CompletableFuture.allOf(action.exceptionally(failure -> null), tx.get(ANNA));
-        });
+    commitsAfter(tx -> {
+      CompletableFuture<?> action =
+          tx.get(BERT).thenAccept(to -> {}).orTimeout(1, TimeUnit.NANOSECONDS);
+      return CompletableFuture.allOf(action.exceptionally(failure -> null), tx.get(ANNA));
+    });
   }
 
   @Test
   void commitsAfterAFailedActionThatAnAdapterHasPassedOn() {
-    commitsAfter(
-        tx -> {
-          CompletableFuture<Throwable> adapter = new CompletableFuture<>();
-          var unused =
-              tx.get(BERT)
-                  .thenAccept(to -> sneak(BROKEN))
-                  .whenComplete((value, failure) -> adapter.complete(failure));
-          return adapter;
-        });
+    commitsAfter(tx -> {
+      CompletableFuture<Throwable> adapter = new CompletableFuture<>();
+      var unused =
+          tx.get(BERT)
+              .thenAccept(to -> sneak(BROKEN))
+              .whenComplete((value, failure) -> adapter.complete(failure));
+      return adapter;
+    });
   }
 
   @Test
   void commitsAfterTheBodyHasCancelledAReadWithAnAction() {
-    commitsAfter(
-        tx -> {
-          CompletableFuture<?> hint = tx.get("hint");
-          var unused = hint.thenAccept(logged -> {});
-          hint.cancel(false);
-          return tx.get(ANNA);
-        });
+    commitsAfter(tx -> {
+      CompletableFuture<?> hint = tx.get("hint");
+      var unused = hint.thenAccept(logged -> {});
+      hint.cancel(false);
+      return tx.get(ANNA);
+    });
   }
 
   @Test
   void commitsAfterTheBodyHasCancelledAStage() {
-    simulate(
-        bank -> {
-          bank.commitAll(
-              1,
-              i ->
-                  bank.stm.run(
-                      tx ->
-                          Bank.transfer(tx)
-                              .thenRun(() -> tx.get("hint").thenApply(hint -> 1).cancel(false))));
-          assertThat(bank.balance(BERT)).isEqualTo(1);
-        });
+    simulate(bank -> {
+      bank.commitAll(
+          1,
+          i ->
+              bank.stm.run(tx ->
+                  Bank.transfer(tx)
+                      .thenRun(() -> tx.get("hint").thenApply(hint -> 1).cancel(false))));
+      assertThat(bank.balance(BERT)).isEqualTo(1);
+    });
   }
 
   private static void commitsAfter(Function<Transaction, CompletableFuture<?>> start) {
-    simulate(
-        bank -> {
-          bank.commitAll(
-              1, i -> bank.stm.run(tx -> start.apply(tx).thenCompose(done -> Bank.transfer(tx))));
-          assertThat(bank.balance(BERT)).isEqualTo(1);
-        });
+    simulate(bank -> {
+      bank.commitAll(
+          1, i -> bank.stm.run(tx -> start.apply(tx).thenCompose(done -> Bank.transfer(tx))));
+      assertThat(bank.balance(BERT)).isEqualTo(1);
+    });
   }
 
   @Test
   void failsWithWhateverABodyOrACodecThrows() {
-    simulate(
-        bank -> {
-          for (Throwable thrown :
-              List.of(BROKEN, new IllegalStateException(), new AssertionError())) {
-            StmKey<Long> bad =
-                StmKey.of("anna", Codec.of(value -> sneak(thrown), bytes -> sneak(thrown)));
-            assertThat(bank.failureOf(bank.stm.run(tx -> sneak(thrown)))).isSameAs(thrown);
-            assertThat(bank.failureOf(bank.stm.dryRun(tx -> sneak(thrown)))).isSameAs(thrown);
-            assertThat(bank.failureOf(bank.stm.run(tx -> tx.get(bad)))).isSameAs(thrown);
-            assertThat(
-                    bank.failureOf(bank.stm.run(tx -> tx.get(BERT).thenRun(() -> tx.put(bad, 1L)))))
-                .isSameAs(thrown);
-          }
-        });
+    simulate(bank -> {
+      for (Throwable thrown : List.of(BROKEN, new IllegalStateException(), new AssertionError())) {
+        StmKey<Long> bad =
+            StmKey.of("anna", Codec.of(value -> sneak(thrown), bytes -> sneak(thrown)));
+        assertThat(bank.failureOf(bank.stm.run(tx -> sneak(thrown)))).isSameAs(thrown);
+        assertThat(bank.failureOf(bank.stm.dryRun(tx -> sneak(thrown)))).isSameAs(thrown);
+        assertThat(bank.failureOf(bank.stm.run(tx -> tx.get(bad)))).isSameAs(thrown);
+        assertThat(bank.failureOf(bank.stm.run(tx -> tx.get(BERT).thenRun(() -> tx.put(bad, 1L)))))
+            .isSameAs(thrown);
+      }
+    });
   }
 
   private static CompletableFuture<Void> debit(
       Transaction tx, Function<Transaction, CompletableFuture<?>> work) {
     return tx.get(ANNA)
-        .thenAccept(
-            from -> {
-              tx.put(ANNA, from.orElseThrow() - 1);
-              var unused = work.apply(tx);
-            });
+        .thenAccept(from -> {
+          tx.put(ANNA, from.orElseThrow() - 1);
+          var unused = work.apply(tx);
+        });
   }
 }

@@ -110,48 +110,43 @@ class TransferFaultsSimulationTest {
     }
 
     private long add(StmKey<Long> account, long amount) throws InterruptedException {
-      return stm.call(
-          tx -> {
-            long balance = tx.get(account).orElse(0L) + amount;
-            tx.put(account, balance);
-            return balance;
-          });
+      return stm.call(tx -> {
+        long balance = tx.get(account).orElse(0L) + amount;
+        tx.put(account, balance);
+        return balance;
+      });
     }
 
     private void transfer(StmKey<Long> from, StmKey<Long> to) throws InterruptedException {
       if (form == Form.NESTED) {
-        stm.call(
-            tx -> {
-              tx.put(from, tx.get(from).orElse(0L) - 3);
-              try {
-                stm.call(
-                    refused -> {
-                      add(to, 100);
-                      throw new ArithmeticException("made up");
-                    });
-              } catch (ArithmeticException expected) {
-                // Only the writes of that call are dropped.
-              }
-              return stm.call(inner -> add(from, -4) + add(to, 7));
+        stm.call(tx -> {
+          tx.put(from, tx.get(from).orElse(0L) - 3);
+          try {
+            stm.call(refused -> {
+              add(to, 100);
+              throw new ArithmeticException("made up");
             });
+          } catch (ArithmeticException expected) {
+            // Only the writes of that call are dropped.
+          }
+          return stm.call(inner -> add(from, -4) + add(to, 7));
+        });
       } else if (form == Form.CALL) {
-        stm.call(
-            tx -> {
-              List<Optional<Long>> both = tx.getAll(List.of(from, to));
-              tx.put(from, both.get(0).orElse(0L) - 7);
-              tx.put(to, both.get(1).orElse(0L) + 7);
-              return true;
-            });
+        stm.call(tx -> {
+          List<Optional<Long>> both = tx.getAll(List.of(from, to));
+          tx.put(from, both.get(0).orElse(0L) - 7);
+          tx.put(to, both.get(1).orElse(0L) + 7);
+          return true;
+        });
       } else {
-        stm.run(
-                tx ->
-                    tx.get(from)
-                        .thenAcceptBoth(
-                            tx.get(to),
-                            (source, sink) -> {
-                              tx.put(from, source.orElse(0L) - 7);
-                              tx.put(to, sink.orElse(0L) + 7);
-                            }))
+        stm.run(tx ->
+                tx.get(from)
+                    .thenAcceptBoth(
+                        tx.get(to),
+                        (source, sink) -> {
+                          tx.put(from, source.orElse(0L) - 7);
+                          tx.put(to, sink.orElse(0L) + 7);
+                        }))
             .join()
             .orElseThrow();
       }

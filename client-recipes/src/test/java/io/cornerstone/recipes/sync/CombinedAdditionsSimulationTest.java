@@ -29,65 +29,60 @@ class CombinedAdditionsSimulationTest {
 
   @Test
   void concurrentCallsShareRequestsAndGetTheirOwnValues() {
-    run(
-        (world, tapped) -> {
-          Counter counter = new Counter(tapped.client(), "c");
-          var calls = Stream.generate(counter::increment).limit(200).toList();
-          assertThat(calls.stream().map(world::await))
-              .containsExactlyInAnyOrderElementsOf(upTo(200));
-          assertThat(tapped.calls.size()).isLessThan(10);
-        });
+    run((world, tapped) -> {
+      Counter counter = new Counter(tapped.client(), "c");
+      var calls = Stream.generate(counter::increment).limit(200).toList();
+      assertThat(calls.stream().map(world::await)).containsExactlyInAnyOrderElementsOf(upTo(200));
+      assertThat(tapped.calls.size()).isLessThan(10);
+    });
   }
 
   @Test
   void anOverflowFailsAloneAndOnlyOnTheCurrentValue() {
-    run(
-        (world, tapped) -> {
-          Counter counter = new Counter(tapped.client(), "c");
-          var calls = LongStream.of(1, Long.MAX_VALUE, 1).mapToObj(counter::add).toList();
-          assertThat(world.await(calls.get(2))).isEqualTo(2);
-          world.await("the failure", calls.get(1)::isDone);
-          assertThatThrownBy(calls.get(1)::join).hasCauseInstanceOf(ArithmeticException.class);
-          world.await(counter.set(0));
-          assertThat(world.await(counter.add(Long.MAX_VALUE))).isEqualTo(Long.MAX_VALUE);
-        });
+    run((world, tapped) -> {
+      Counter counter = new Counter(tapped.client(), "c");
+      var calls = LongStream.of(1, Long.MAX_VALUE, 1).mapToObj(counter::add).toList();
+      assertThat(world.await(calls.get(2))).isEqualTo(2);
+      world.await("the failure", calls.get(1)::isDone);
+      assertThatThrownBy(calls.get(1)::join).hasCauseInstanceOf(ArithmeticException.class);
+      world.await(counter.set(0));
+      assertThat(world.await(counter.add(Long.MAX_VALUE))).isEqualTo(Long.MAX_VALUE);
+    });
   }
 
   @Test
   void anUnknownOutcomeIsReportedAndNotRepeated() {
-    run(
-        (world, tapped) -> {
-          var unknown = new IndeterminateException(StatusCode.UNAVAILABLE, null, "no response");
-          Counter counter = new Counter(tapped.client(), "c");
-          tapped.loseNextAnswer("commit", unknown);
-          var failed = counter.add(10);
-          world.await("the failure", failed::isDone);
-          assertThatThrownBy(failed::join).hasCause(unknown);
-          assertThat(world.await(counter.increment())).isEqualTo(11);
-        });
+    run((world, tapped) -> {
+      var unknown = new IndeterminateException(StatusCode.UNAVAILABLE, null, "no response");
+      Counter counter = new Counter(tapped.client(), "c");
+      tapped.loseNextAnswer("commit", unknown);
+      var failed = counter.add(10);
+      world.await("the failure", failed::isDone);
+      assertThatThrownBy(failed::join).hasCause(unknown);
+      assertThat(world.await(counter.increment())).isEqualTo(11);
+    });
   }
 
   @Test
   void shardedWritersStopCollidingAndIgnoreForeignData() {
-    run(
-        (world, tapped) -> {
-          Client client = tapped.client();
-          world.await(client.kv().put("c/shard-0", "no number"));
-          world.await(client.kv().put("c/shard-x", "7"));
-          var writers = Stream.generate(() -> new ShardedCounter(client, "c", 8)).limit(4).toList();
-          List<Long> values = new ArrayList<>();
-          for (int round = 0; round < 5; round++) {
-            tapped.calls.clear();
-            var calls = writers.stream().map(ShardedCounter::increment).toList();
-            calls.forEach(call -> values.add(world.await(call)));
-          }
-          assertThat(tapped.calls).hasSize(4);
-          assertThat(values).containsExactlyInAnyOrderElementsOf(upTo(20));
-          assertThat(world.await(new ShardedCounter(client, "c", 1).get())).isEqualTo(20);
-          var tooLarge = writers.get(0).add(1L << 55);
-          world.await("the failure", tooLarge::isDone);
-          assertThatThrownBy(tooLarge::join).hasCauseInstanceOf(ArithmeticException.class);
-        });
+    run((world, tapped) -> {
+      Client client = tapped.client();
+      world.await(client.kv().put("c/shard-0", "no number"));
+      world.await(client.kv().put("c/shard-x", "7"));
+      var writers = Stream.generate(() -> new ShardedCounter(client, "c", 8)).limit(4).toList();
+      List<Long> values = new ArrayList<>();
+      for (int round = 0; round < 5; round++) {
+        tapped.calls.clear();
+        var calls = writers.stream().map(ShardedCounter::increment).toList();
+        calls.forEach(call -> values.add(world.await(call)));
+      }
+      assertThat(tapped.calls).hasSize(4);
+      assertThat(values).containsExactlyInAnyOrderElementsOf(upTo(20));
+      assertThat(world.await(new ShardedCounter(client, "c", 1).get())).isEqualTo(20);
+      var tooLarge = writers.get(0).add(1L << 55);
+      world.await("the failure", tooLarge::isDone);
+      assertThatThrownBy(tooLarge::join).hasCauseInstanceOf(ArithmeticException.class);
+    });
   }
 
   @Test

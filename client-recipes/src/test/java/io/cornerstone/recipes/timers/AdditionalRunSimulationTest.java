@@ -21,85 +21,80 @@ class AdditionalRunSimulationTest {
 
   @Test
   void aRunFromAClockThatIsAheadStartsAtOnceAndTheDueTimesGoOn() {
-    Stage.run(
-        stage -> {
-          stage.timers.set("k", Stage.cron("* * * * *"), "x");
-          stage.handle("a");
-          fiveMinutesAhead(stage).runNow("k");
-          stage.pass(3);
-          assertThat(stage.runs).containsExactly("k x 12:05 #1");
+    Stage.run(stage -> {
+      stage.timers.set("k", Stage.cron("* * * * *"), "x");
+      stage.handle("a");
+      fiveMinutesAhead(stage).runNow("k");
+      stage.pass(3);
+      assertThat(stage.runs).containsExactly("k x 12:05 #1");
 
-          stage.pass(65);
-          assertThat(stage.runs).containsExactly("k x 12:05 #1", "k x 12:01 #1");
-        });
+      stage.pass(65);
+      assertThat(stage.runs).containsExactly("k x 12:05 #1", "k x 12:01 #1");
+    });
   }
 
   @Test
   void itFollowsACurrentRunAtOnce() {
-    Stage.run(
-        stage -> {
-          CompletableFuture<Void> gate = new CompletableFuture<>();
-          stage.timers.set("k", at("11:00"), "x");
-          stage.handle("a", timer -> stage.await(gate));
-          fiveMinutesAhead(stage).runNow("k");
-          stage.pass(3);
-          assertThat(stage.runs).containsExactly("k x 11:00 #1");
+    Stage.run(stage -> {
+      CompletableFuture<Void> gate = new CompletableFuture<>();
+      stage.timers.set("k", at("11:00"), "x");
+      stage.handle("a", timer -> stage.await(gate));
+      fiveMinutesAhead(stage).runNow("k");
+      stage.pass(3);
+      assertThat(stage.runs).containsExactly("k x 11:00 #1");
 
-          gate.complete(null);
-          stage.pass(3);
-          assertThat(stage.runs).containsExactly("k x 11:00 #1", "k x 12:05 #1");
-          assertThat(stage.stored()).isEmpty();
-        });
+      gate.complete(null);
+      stage.pass(3);
+      assertThat(stage.runs).containsExactly("k x 11:00 #1", "k x 12:05 #1");
+      assertThat(stage.stored()).isEmpty();
+    });
   }
 
   @Test
   void itsRetriesAndItsReplayDoNotWaitForItsTime() {
-    Stage.run(
-        stage -> {
-          stage.timers.set("k", HOURLY, "x");
-          stage.timers.pause("k");
-          stage.handle(
-              "a",
-              timer -> {
-                throw stage.runs.size() == 1
-                    ? new IOException("planned")
-                    : new PermanentFailureException("planned");
-              });
-          fiveMinutesAhead(stage).runNow("k");
-          stage.pass(10);
-          assertThat(stage.runs).containsExactly("k x 12:05 #1", "k x 12:05 #2");
+    Stage.run(stage -> {
+      stage.timers.set("k", HOURLY, "x");
+      stage.timers.pause("k");
+      stage.handle(
+          "a",
+          timer -> {
+            throw stage.runs.size() == 1
+                ? new IOException("planned")
+                : new PermanentFailureException("planned");
+          });
+      fiveMinutesAhead(stage).runNow("k");
+      stage.pass(10);
+      assertThat(stage.runs).containsExactly("k x 12:05 #1", "k x 12:05 #2");
 
-          assertThat(stage.timers.replay("k")).isTrue();
-          stage.pass(3);
-          assertThat(stage.runs).hasSize(3).endsWith("k x 12:05 #1");
-        });
+      assertThat(stage.timers.replay("k")).isTrue();
+      stage.pass(3);
+      assertThat(stage.runs).hasSize(3).endsWith("k x 12:05 #1");
+    });
   }
 
   @Test
   void aResumeFromAClockThatIsAheadDelaysNothing() {
-    Stage.run(
-        stage -> {
-          stage.timers.set("k", at("11:00"), "x");
-          stage.timers.pause("k");
-          stage.handle("a");
-          fiveMinutesAhead(stage).resume("k");
-          stage.pass(3);
+    Stage.run(stage -> {
+      stage.timers.set("k", at("11:00"), "x");
+      stage.timers.pause("k");
+      stage.handle("a");
+      fiveMinutesAhead(stage).resume("k");
+      stage.pass(3);
 
-          assertThat(stage.runs).containsExactly("k x 11:00 #1");
-        });
+      assertThat(stage.runs).containsExactly("k x 11:00 #1");
+    });
   }
 
   @Test
   void itsItemLowersTheFloor() {
-    Stage.run(
-        stage -> {
-          stage.timers.set("k", HOURLY, "x");
-          stage.world.await(stage.client.kv().put(KEYS.queue().floor(), KEYS.queue().ready("8")));
-          stage.timers.runNow("k");
+    Stage.run(stage -> {
+      stage.timers.set("k", HOURLY, "x");
+      stage.world.await(stage.client.kv().put(KEYS.queue().floor(), KEYS.queue().ready("8")));
+      stage.timers.runNow("k");
 
-          KeyValue floor =
-              stage.world.await(stage.client.kv().get(KEYS.queue().floor())).first().orElseThrow();
-          assertThat(stage.stored()).map(KeyValue::key).contains(floor.value());
-        });
+      KeyValue floor =
+          stage.world.await(stage.client.kv().get(KEYS.queue().floor())).first().orElseThrow();
+      assertThat(stage.stored()).map(KeyValue::key).contains(floor.value());
+    });
   }
 }

@@ -109,11 +109,10 @@ class MovedTimeIT {
       coordinator.lead("consumer", hold -> queue.handleInOrder(failsOnce));
       Eventually.holds(() -> attempts.get() == 1);
 
-      Eventually.holds(
-          () -> {
-            cluster.time().advance(Duration.ofHours(6)); // The back-off may not have begun yet.
-            return attempts.get() == 2;
-          });
+      Eventually.holds(() -> {
+        cluster.time().advance(Duration.ofHours(6)); // The back-off may not have begun yet.
+        return attempts.get() == 2;
+      });
     }
   }
 }

@@ -150,11 +150,8 @@ final class Stage {
 
   static List<KeyValue> stored(World world, Client client) {
     return world.await(client.kv().get(KEYS.all())).kvs().stream()
-        .filter(
-            kv ->
-                !kv.key()
-                    .utf8()
-                    .matches(".*!timers/(fence|floor|clock/.*|consumers/.*|waiting/.*)"))
+        .filter(kv ->
+            !kv.key().utf8().matches(".*!timers/(fence|floor|clock/.*|consumers/.*|waiting/.*)"))
         .toList();
   }
 }

@@ -56,11 +56,10 @@ final class TimerLedger {
     Call call = new Call(key, schedule == null ? "" : "v" + calls.size(), ++events);
     calls.add(call);
     return (schedule == null ? store.cancel(key) : store.set(key, schedule, Bytes.of(call.payload)))
-        .thenCompose(
-            before -> {
-              call.end = ++events;
-              return client.kv().get("any");
-            })
+        .thenCompose(before -> {
+          call.end = ++events;
+          return client.kv().get("any");
+        })
         .thenAccept(read -> call.laterRevision = read.revision())
         .handle((done, failure) -> true);
   }
@@ -118,14 +117,10 @@ final class TimerLedger {
     List<String> last =
         calls.stream()
             .filter(call -> !call.payload.isEmpty() && call.end != UNKNOWN)
-            .filter(
-                call ->
-                    calls.stream()
-                        .noneMatch(
-                            other ->
-                                other != call
-                                    && other.key.equals(call.key)
-                                    && other.end > call.begin))
+            .filter(call ->
+                calls.stream()
+                    .noneMatch(other ->
+                        other != call && other.key.equals(call.key) && other.end > call.begin))
             .map(call -> call.payload)
             .toList();
     assertThat(handled).extracting(Run::payload).containsAll(last);
@@ -136,19 +131,17 @@ final class TimerLedger {
     TreeMap<Instant, Instant> lastStarts = new TreeMap<>();
     started.stream()
         .filter(run -> run.key().equals(key))
-        .forEach(
-            run ->
-                lastStarts.merge(run.scheduledAt(), run.start(), (a, b) -> a.isAfter(b) ? a : b));
+        .forEach(run ->
+            lastStarts.merge(run.scheduledAt(), run.start(), (a, b) -> a.isAfter(b) ? a : b));
     assertThat(lastStarts.lastKey()).as(key).isAfter(until);
     lastStarts
         .headMap(until)
-        .forEach(
-            (due, start) -> {
-              assertThat(handled)
-                  .anyMatch(run -> run.key().equals(key) && run.scheduledAt().equals(due));
-              assertThat(lastStarts.higherKey(due))
-                  .as(key)
-                  .isBeforeOrEqualTo(schedule.next(start).orElseThrow());
-            });
+        .forEach((due, start) -> {
+          assertThat(handled)
+              .anyMatch(run -> run.key().equals(key) && run.scheduledAt().equals(due));
+          assertThat(lastStarts.higherKey(due))
+              .as(key)
+              .isBeforeOrEqualTo(schedule.next(start).orElseThrow());
+        });
   }
 }

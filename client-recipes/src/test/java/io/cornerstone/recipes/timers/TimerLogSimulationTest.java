@@ -16,23 +16,22 @@ class TimerLogSimulationTest {
   @ValueSource(booleans = {false, true})
   void promisesNothingForARunThatWasCancelledOrMoved(boolean isPermanent) {
     try (CapturedLog log = new CapturedLog()) {
-      Stage.run(
-          stage -> {
-            CompletableFuture<Void> gate = new CompletableFuture<>();
-            for (String key : List.of("cancelled", "moved", "kept")) {
-              stage.timers.set(key, at("12:00"), "x");
-            }
-            stage.handle(
-                "a",
-                timer -> {
-                  stage.await(gate);
-                  throw isPermanent ? new PermanentFailureException("no") : new IOException("no");
-                });
-            stage.timers.cancel("cancelled");
-            stage.timers.set("moved", at("18:00"), "x");
-            gate.complete(null);
-            stage.pass(20);
-          });
+      Stage.run(stage -> {
+        CompletableFuture<Void> gate = new CompletableFuture<>();
+        for (String key : List.of("cancelled", "moved", "kept")) {
+          stage.timers.set(key, at("12:00"), "x");
+        }
+        stage.handle(
+            "a",
+            timer -> {
+              stage.await(gate);
+              throw isPermanent ? new PermanentFailureException("no") : new IOException("no");
+            });
+        stage.timers.cancel("cancelled");
+        stage.timers.set("moved", at("18:00"), "x");
+        gate.complete(null);
+        stage.pass(20);
+      });
 
       for (String key : List.of("key=cancelled", "key=moved")) {
         assertThat(log.lines(key))

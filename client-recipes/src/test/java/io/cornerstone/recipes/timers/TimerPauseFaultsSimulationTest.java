@@ -221,11 +221,10 @@ class TimerPauseFaultsSimulationTest {
     }
 
     void set(Timer timer) throws Exception {
-      untilAnswered(
-          () -> {
-            timers.set(timer.key, RECURRING, timer.payload);
-            return true;
-          });
+      untilAnswered(() -> {
+        timers.set(timer.key, RECURRING, timer.payload);
+        return true;
+      });
     }
 
     void resume(Timer timer) throws Exception {

@@ -60,118 +60,109 @@ class TimerRacesSimulationTest {
   @ParameterizedTest
   @ValueSource(strings = {"returns", "fails", "fails for good", "killed", "closed"})
   void aSetDuringARunFollowsIt(String how) {
-    Stage.run(
-        stage -> {
-          CompletableFuture<Void> gate = new CompletableFuture<>();
-          Instance first = startRun(stage, how, gate);
-          stage.timers.set("t", at("13:00"), "new");
-          stage.pass(5);
-          assertThat(stage.runs).containsExactly("t old 13:00 #1");
-          end(how, stage, first, gate);
-          assertThat(stage.runs).containsExactly("t old 13:00 #1", "t new 13:00 #1");
-          assertThat(stage.stored()).isEmpty();
-        });
+    Stage.run(stage -> {
+      CompletableFuture<Void> gate = new CompletableFuture<>();
+      Instance first = startRun(stage, how, gate);
+      stage.timers.set("t", at("13:00"), "new");
+      stage.pass(5);
+      assertThat(stage.runs).containsExactly("t old 13:00 #1");
+      end(how, stage, first, gate);
+      assertThat(stage.runs).containsExactly("t old 13:00 #1", "t new 13:00 #1");
+      assertThat(stage.stored()).isEmpty();
+    });
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"returns", "fails", "fails for good", "killed", "closed"})
   void aCancelDuringARunEndsTheTimer(String how) {
-    Stage.run(
-        stage -> {
-          CompletableFuture<Void> gate = new CompletableFuture<>();
-          Instance first = startRun(stage, how, gate);
-          assertThat(stage.timers.cancel("t")).isTrue();
-          assertThat(stage.timers.cancel("t")).isFalse();
-          assertThat(stage.timers.get("t")).isEmpty();
-          assertThat(stage.timers.list("", "", 9)).isEmpty();
-          end(how, stage, first, gate);
-          assertThat(stage.runs).containsExactly("t old 13:00 #1");
-          assertThat(stage.stored()).isEmpty();
-        });
+    Stage.run(stage -> {
+      CompletableFuture<Void> gate = new CompletableFuture<>();
+      Instance first = startRun(stage, how, gate);
+      assertThat(stage.timers.cancel("t")).isTrue();
+      assertThat(stage.timers.cancel("t")).isFalse();
+      assertThat(stage.timers.get("t")).isEmpty();
+      assertThat(stage.timers.list("", "", 9)).isEmpty();
+      end(how, stage, first, gate);
+      assertThat(stage.runs).containsExactly("t old 13:00 #1");
+      assertThat(stage.stored()).isEmpty();
+    });
   }
 
   @Test
   void aTimerThatIsCancelledAndSetAgainDuringItsRunSurvivesIt() {
-    Stage.run(
-        stage -> {
-          CompletableFuture<Void> gate = new CompletableFuture<>();
-          stage.timers.set("t", at("12:00"), "x");
-          stage.handle("a", timer -> stage.await(gate));
-          stage.timers.cancel("t");
-          stage.timers.set("t", at("12:00"), "x");
-          stage.pass(5);
-          assertThat(stage.runs).hasSize(1);
-          gate.complete(null);
-          stage.pass(2);
-          assertThat(stage.runs).containsExactly("t x 12:00 #1", "t x 12:00 #1");
-        });
+    Stage.run(stage -> {
+      CompletableFuture<Void> gate = new CompletableFuture<>();
+      stage.timers.set("t", at("12:00"), "x");
+      stage.handle("a", timer -> stage.await(gate));
+      stage.timers.cancel("t");
+      stage.timers.set("t", at("12:00"), "x");
+      stage.pass(5);
+      assertThat(stage.runs).hasSize(1);
+      gate.complete(null);
+      stage.pass(2);
+      assertThat(stage.runs).containsExactly("t x 12:00 #1", "t x 12:00 #1");
+    });
   }
 
   @Test
   void aHandlerCanSetAndCancelItsOwnTimer() {
-    Stage.run(
-        stage -> {
-          stage.timers.set("chain", at("13:00"), "");
-          stage.timers.set("counter", HOURLY, "");
-          stage.handle(
-              "a",
-              timer -> {
-                Schedule next = Schedule.at(timer.scheduledAt().plusSeconds(3_600));
-                if (timer.payload().length() == 2) {
-                  stage.timers.cancel(timer.key());
-                } else {
-                  stage.timers.set(
-                      timer.key(),
-                      timer.key().equals("chain") ? next : HOURLY,
-                      timer.payload() + "i");
-                }
-              });
-          List.of("13:00", "14:00", "15:00", "16:00").forEach(stage::jumpTo);
-          for (String key : List.of("chain", "counter")) {
-            assertThat(stage.runs)
-                .filteredOn(run -> run.startsWith(key))
-                .containsExactly(key + "  13:00 #1", key + " i 14:00 #1", key + " ii 15:00 #1");
-          }
-          assertThat(stage.stored()).isEmpty();
-        });
+    Stage.run(stage -> {
+      stage.timers.set("chain", at("13:00"), "");
+      stage.timers.set("counter", HOURLY, "");
+      stage.handle(
+          "a",
+          timer -> {
+            Schedule next = Schedule.at(timer.scheduledAt().plusSeconds(3_600));
+            if (timer.payload().length() == 2) {
+              stage.timers.cancel(timer.key());
+            } else {
+              stage.timers.set(
+                  timer.key(), timer.key().equals("chain") ? next : HOURLY, timer.payload() + "i");
+            }
+          });
+      List.of("13:00", "14:00", "15:00", "16:00").forEach(stage::jumpTo);
+      for (String key : List.of("chain", "counter")) {
+        assertThat(stage.runs)
+            .filteredOn(run -> run.startsWith(key))
+            .containsExactly(key + "  13:00 #1", key + " i 14:00 #1", key + " ii 15:00 #1");
+      }
+      assertThat(stage.stored()).isEmpty();
+    });
   }
 
   @Test
   void aDelayedCopyOfASetRevivesNoCancelledTimer() {
-    Stage.run(
-        stage -> {
-          TappedClient tap = new TappedClient(stage.client);
-          CoordinatedTimers<String> tapped = Coordinator.of(tap.client()).timers(NAME, Codec.UTF8);
-          stage.pass(1);
-          List<CompletableFuture<Void>> copies = new ArrayList<>();
-          tap.beforeNextAnswer("commit", () -> copies.add(tap.delayNext("commit", LOST)));
-          tapped.set("t", at("13:00"), "x");
-          assertThat(tapped.cancel("t")).isTrue();
-          copies.get(0).complete(null);
-          stage.pass(1);
-          assertThat(stage.stored()).isEmpty();
-        });
+    Stage.run(stage -> {
+      TappedClient tap = new TappedClient(stage.client);
+      CoordinatedTimers<String> tapped = Coordinator.of(tap.client()).timers(NAME, Codec.UTF8);
+      stage.pass(1);
+      List<CompletableFuture<Void>> copies = new ArrayList<>();
+      tap.beforeNextAnswer("commit", () -> copies.add(tap.delayNext("commit", LOST)));
+      tapped.set("t", at("13:00"), "x");
+      assertThat(tapped.cancel("t")).isTrue();
+      copies.get(0).complete(null);
+      stage.pass(1);
+      assertThat(stage.stored()).isEmpty();
+    });
   }
 
   @Test
   void aCancelWhoseResponseIsLostStillFindsThatTheTimerExisted() {
-    Stage.run(
-        stage -> {
-          TappedClient tap = new TappedClient(stage.client);
-          CoordinatedTimers<String> tapped = Coordinator.of(tap.client()).timers(NAME, Codec.UTF8);
-          tapped.set("t", at("13:00"), "x");
-          tap.beforeNextAnswer("commit", () -> tap.loseNextAnswer("commit", LOST));
-          assertThat(tapped.cancel("t")).isTrue();
-        });
+    Stage.run(stage -> {
+      TappedClient tap = new TappedClient(stage.client);
+      CoordinatedTimers<String> tapped = Coordinator.of(tap.client()).timers(NAME, Codec.UTF8);
+      tapped.set("t", at("13:00"), "x");
+      tap.beforeNextAnswer("commit", () -> tap.loseNextAnswer("commit", LOST));
+      assertThat(tapped.cancel("t")).isTrue();
+    });
   }
 
   @Test
   void aSetDoesNotWaitForEverInAnOutage() {
-    Stage.run(
-        stage -> {
-          stage.cluster.members().forEach(SimulatedMember::kill);
-          assertThatThrownBy(() -> stage.timers.set("t", HOURLY, "x"))
-              .isInstanceOf(EtcdException.class);
-        });
+    Stage.run(stage -> {
+      stage.cluster.members().forEach(SimulatedMember::kill);
+      assertThatThrownBy(() -> stage.timers.set("t", HOURLY, "x"))
+          .isInstanceOf(EtcdException.class);
+    });
   }
 }

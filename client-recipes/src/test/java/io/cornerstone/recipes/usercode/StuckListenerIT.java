@@ -51,11 +51,10 @@ class StuckListenerIT {
         client
             .watch()
             .key("large")
-            .listen(
-                event -> {
-                  stick();
-                  seen.add(event.modRevision());
-                });
+            .listen(event -> {
+              stick();
+              seen.add(event.modRevision());
+            });
     await(watcher.created());
     Bytes value = Bytes.of(new byte[1 << 20]);
     // If all values came in the first batch, none would wait.
@@ -89,11 +88,10 @@ class StuckListenerIT {
       AtomicInteger size = new AtomicInteger();
       coordinator
           .group("g")
-          .onChange(
-              members -> {
-                stick();
-                size.set(members.size());
-              });
+          .onChange(members -> {
+            stick();
+            size.set(members.size());
+          });
       await(entered);
       for (int i = 0; i < 101; i++) {
         putHundredKeys(client, "g/");
@@ -129,11 +127,10 @@ class StuckListenerIT {
       isHeld.set(true);
       session.detach();
       // The threads of a pool can overtake each other like this.
-      Eventually.holds(
-          () -> {
-            Optional.ofNullable(tasks.pollLast()).ifPresent(Runnable::run);
-            return seen.contains(new LeaseState.Closed());
-          });
+      Eventually.holds(() -> {
+        Optional.ofNullable(tasks.pollLast()).ifPresent(Runnable::run);
+        return seen.contains(new LeaseState.Closed());
+      });
       isHeld.set(false);
       tasks.forEach(Runnable::run);
     }

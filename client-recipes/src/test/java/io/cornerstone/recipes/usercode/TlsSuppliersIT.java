@@ -21,10 +21,9 @@ class TlsSuppliersIT {
           TestClusterConfig.DEFAULT
               .withBackend(new Backend.InJvm())
               .withTls()
-              .withServer(
-                  server ->
-                      server.withClientTls(
-                          server.clientTls().withTrustedCa(TestCertificates.trustedCa())))
+              .withServer(server ->
+                  server.withClientTls(
+                      server.clientTls().withTrustedCa(TestCertificates.trustedCa())))
               .withClient(client -> client.withTls(TestCertificates.client("anna"))));
 
   private final Client shared = cluster.newClient();
@@ -40,11 +39,10 @@ class TlsSuppliersIT {
     return Stream.of(
             new Place("trust manager", TlsSuppliersIT::trustManager),
             new Place("key manager", TlsSuppliersIT::keyManager))
-        .flatMap(
-            place ->
-                Stream.of(Conduct.values())
-                    .filter(Conduct::isThrowing)
-                    .map(conduct -> UserCodeIT.cell(shared, place, conduct)));
+        .flatMap(place ->
+            Stream.of(Conduct.values())
+                .filter(Conduct::isThrowing)
+                .map(conduct -> UserCodeIT.cell(shared, place, conduct)));
   }
 
   private static void trustManager(Trial trial) throws Exception {

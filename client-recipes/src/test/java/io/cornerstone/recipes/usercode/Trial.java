@@ -178,14 +178,13 @@ final class Trial implements AutoCloseable {
   CompletableFuture<?> onOwnThread(Callable<?> call) {
     CompletableFuture<Object> result = new CompletableFuture<>();
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                result.complete(call.call());
-              } catch (Throwable e) {
-                result.completeExceptionally(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            result.complete(call.call());
+          } catch (Throwable e) {
+            result.completeExceptionally(e);
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return result;

@@ -129,12 +129,11 @@ final class WorkPlaces {
   }
 
   private static void job(Trial trial) throws Exception {
-    trial.checkNextValueArrives(
-        name ->
-            trial
-                .coordinator
-                .schedule(trial.key + name, Schedule.onDemand(), run -> trial.listen(name))
-                .runNow());
+    trial.checkNextValueArrives(name ->
+        trial
+            .coordinator
+            .schedule(trial.key + name, Schedule.onDemand(), run -> trial.listen(name))
+            .runNow());
   }
 
   private static void queueHandler(Trial trial) throws Exception {

@@ -94,13 +94,12 @@ class BusyCarriersIT {
     CountDownLatch running = new CountDownLatch(carriers);
     isBusy = true;
     for (int i = 0; i < carriers; i++) {
-      Thread.startVirtualThread(
-          () -> {
-            running.countDown();
-            while (isBusy) {
-              Thread.onSpinWait();
-            }
-          });
+      Thread.startVirtualThread(() -> {
+        running.countDown();
+        while (isBusy) {
+          Thread.onSpinWait();
+        }
+      });
     }
     running.await();
   }
@@ -150,16 +149,15 @@ class BusyCarriersIT {
     CompletableFuture<Void> stage = new CompletableFuture<>();
     CompletableFuture<Void> isHeld = new CompletableFuture<>();
     Thread.startVirtualThread(
-        new FutureTask<>(
-            () ->
-                coordinator
-                    .lock("stage")
-                    .call(
-                        WAIT,
-                        hold -> {
-                          isHeld.complete(null);
-                          return stage;
-                        })));
+        new FutureTask<>(() ->
+            coordinator
+                .lock("stage")
+                .call(
+                    WAIT,
+                    hold -> {
+                      isHeld.complete(null);
+                      return stage;
+                    })));
     isHeld.get();
     return stage;
   }
@@ -170,11 +168,10 @@ class BusyCarriersIT {
     CompletableFuture<Void> isLocked = new CompletableFuture<>();
     CompletableFuture<Void> mayUnlock = new CompletableFuture<>();
     Execution execution = new Execution(Environment.of(client), WAIT);
-    execution.whenStopped(
-        () -> {
-          isLocked.complete(null);
-          mayUnlock.join();
-        });
+    execution.whenStopped(() -> {
+      isLocked.complete(null);
+      mayUnlock.join();
+    });
     RunningWork.Activity activity = work.begin("work", execution);
     execution.detachThread();
     Thread.ofPlatform().start(activity::interrupt);
@@ -197,11 +194,10 @@ class BusyCarriersIT {
         task -> {
           open.acquireUninterruptibly();
           return Thread.ofVirtual()
-              .unstarted(
-                  () -> {
-                    task.run();
-                    open.release();
-                  });
+              .unstarted(() -> {
+                task.run();
+                open.release();
+              });
         };
     Listener listener = new Listener(false);
     CompletableFuture<Thread> leader = new CompletableFuture<>();

@@ -334,10 +334,9 @@ class HungHandlerSimulationTest {
         HandlerKind.TIMERS,
         shop ->
             assertThatIllegalArgumentException()
-                .isThrownBy(
-                    () ->
-                        shop.operator.timers(
-                            NAME, Codec.UTF8, LIMITED.withVisibilityTimeout(ofSeconds(5))))
+                .isThrownBy(() ->
+                    shop.operator.timers(
+                        NAME, Codec.UTF8, LIMITED.withVisibilityTimeout(ofSeconds(5))))
                 .withMessageContaining("withTimeout"));
   }
 

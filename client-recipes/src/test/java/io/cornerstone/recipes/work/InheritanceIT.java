@@ -36,13 +36,12 @@ class InheritanceIT {
         @Override
         protected String childValue(String value) {
           StackWalker.getInstance()
-              .walk(
-                  frames ->
-                      frames
-                          .map(StackWalker.StackFrame::getClassName)
-                          .filter(name -> !name.startsWith("java.lang.Thread"))
-                          .filter(name -> !name.startsWith(InheritanceIT.class.getName() + "$"))
-                          .findFirst())
+              .walk(frames ->
+                  frames
+                      .map(StackWalker.StackFrame::getClassName)
+                      .filter(name -> !name.startsWith("java.lang.Thread"))
+                      .filter(name -> !name.startsWith(InheritanceIT.class.getName() + "$"))
+                      .findFirst())
               .ifPresent(parents::add);
           return value;
         }
@@ -68,14 +67,12 @@ class InheritanceIT {
   @Test
   void onlyAnInterceptorBindsAScopedValueForAHandler(@TempDir Path dir) throws Exception {
     CoordinatorOptions options =
-        CoordinatorOptions.DEFAULT.withInterceptor(
-            work ->
-                ScopedValue.where(WORK_NAME, work.name())
-                    .call(
-                        () -> {
-                          work.proceed();
-                          return null;
-                        }));
+        CoordinatorOptions.DEFAULT.withInterceptor(work ->
+            ScopedValue.where(WORK_NAME, work.name())
+                .call(() -> {
+                  work.proceed();
+                  return null;
+                }));
     CompletableFuture<String> seen = new CompletableFuture<>();
     try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.singleMember(dir));
         Client client = clientOf(server);

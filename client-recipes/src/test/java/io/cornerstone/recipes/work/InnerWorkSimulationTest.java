@@ -50,11 +50,10 @@ class InnerWorkSimulationTest {
         case ONCE -> coordinator.once(name, hold -> work.run());
         case CALL_OF_A_HOLD -> {
           try (CoordinatedHold hold = coordinator.lock(name).acquire(LONG)) {
-            hold.call(
-                () -> {
-                  work.run();
-                  return true;
-                });
+            hold.call(() -> {
+              work.run();
+              return true;
+            });
           }
         }
       }

@@ -15,34 +15,32 @@ class InterceptorPromisesTest {
   @ParameterizedTest
   @EnumSource
   void aThrowBeforeOrAfterTheWorkFailsItsAttempt(HandlerKind kind) {
-    Scene.run(
-        scene -> {
-          WorkInterceptor failing =
-              work -> {
-                scene.events.add("attempt " + work.attempt());
-                if (work.attempt() == 2) {
-                  work.proceed();
-                }
-                throw new IOException("of the interceptor");
-              };
-          WorkInterceptor aroundItems =
-              work -> {
-                if (work.kind().matches("queue|timer")) {
-                  failing.intercept(work);
-                } else {
-                  work.proceed();
-                }
-              };
-          Coordinator wrapped =
-              Coordinator.of(
-                  scene.anna.coordinator.client(),
-                  CoordinatorOptions.DEFAULT.withInterceptor(aroundItems));
-          kind.add(scene.bert.coordinator, "q", "item");
-          kind.handle(
-              wrapped, "q", QueueOptions.DEFAULT.withDeliveriesMax(2), 1, scene.events::add);
-          scene.pass(10);
-          assertThat(scene.events).containsExactly("attempt 1", "attempt 2", "item");
-          assertThat(kind.deadLetters(scene.bert.coordinator, "q")).containsOnlyKeys("item");
-        });
+    Scene.run(scene -> {
+      WorkInterceptor failing =
+          work -> {
+            scene.events.add("attempt " + work.attempt());
+            if (work.attempt() == 2) {
+              work.proceed();
+            }
+            throw new IOException("of the interceptor");
+          };
+      WorkInterceptor aroundItems =
+          work -> {
+            if (work.kind().matches("queue|timer")) {
+              failing.intercept(work);
+            } else {
+              work.proceed();
+            }
+          };
+      Coordinator wrapped =
+          Coordinator.of(
+              scene.anna.coordinator.client(),
+              CoordinatorOptions.DEFAULT.withInterceptor(aroundItems));
+      kind.add(scene.bert.coordinator, "q", "item");
+      kind.handle(wrapped, "q", QueueOptions.DEFAULT.withDeliveriesMax(2), 1, scene.events::add);
+      scene.pass(10);
+      assertThat(scene.events).containsExactly("attempt 1", "attempt 2", "item");
+      assertThat(kind.deadLetters(scene.bert.coordinator, "q")).containsOnlyKeys("item");
+    });
   }
 }

@@ -30,11 +30,10 @@ class MissingThreadSimulationTest {
         world -> {
           List<Integer> attempts = new ArrayList<>();
           CoordinatorOptions options =
-              CoordinatorOptions.DEFAULT.withInterceptor(
-                  work -> {
-                    attempts.add(work.attempt());
-                    work.proceed();
-                  });
+              CoordinatorOptions.DEFAULT.withInterceptor(work -> {
+                attempts.add(work.attempt());
+                work.proceed();
+              });
           Coordinator coordinator =
               Coordinator.of(withoutSecondThread(world.cluster(1).newClient()), options);
           kind.add(coordinator, "work", "first");

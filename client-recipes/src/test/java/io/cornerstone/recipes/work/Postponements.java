@@ -86,9 +86,8 @@ public final class Postponements {
     long end = revision;
     return read(client, KeyRange.prefix(name), end).stream()
         .filter(kv -> kv.modRevision() == end)
-        .filter(
-            kv ->
-                kv.key().utf8().endsWith(run.id()) || kv.key().equals(run.keys().content(run.id())))
+        .filter(kv ->
+            kv.key().utf8().endsWith(run.id()) || kv.key().equals(run.keys().content(run.id())))
         .toList();
   }
 

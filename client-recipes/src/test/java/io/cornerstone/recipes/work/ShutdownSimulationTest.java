@@ -47,13 +47,12 @@ class ShutdownSimulationTest {
       CoordinatorOptions options =
           CoordinatorOptions.DEFAULT
               .withInstanceName(name)
-              .withInterceptor(
-                  work -> {
-                    if (work.kind().equals(kind.label)) {
-                      starts.add(name + " #" + work.attempt());
-                    }
-                    work.proceed();
-                  });
+              .withInterceptor(work -> {
+                if (work.kind().equals(kind.label)) {
+                  starts.add(name + " #" + work.attempt());
+                }
+                work.proceed();
+              });
       return Instance.start(world, cluster, options);
     }
 

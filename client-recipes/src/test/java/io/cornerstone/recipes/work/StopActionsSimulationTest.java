@@ -63,27 +63,26 @@ class StopActionsSimulationTest {
   @ParameterizedTest
   @MethodSource("orders")
   void anActionThatHangsDelaysTheInterruptByAQuarterOfTheMargin(List<Action> order) {
-    run(
-        (world, app, lock) -> {
-          List<Long> millis = new ArrayList<>();
-          CoordinatedHold.Work<InterruptedException> work =
-              hold -> {
-                Duration start = world.elapsed();
-                Runnable note = () -> millis.add(world.elapsed().minus(start).toMillis());
-                order.forEach(action -> CurrentWork.onStop(() -> perform(action, app, note)));
-                try {
-                  app.sleep(MINUTE);
-                } finally {
-                  note.run();
-                }
-              };
+    run((world, app, lock) -> {
+      List<Long> millis = new ArrayList<>();
+      CoordinatedHold.Work<InterruptedException> work =
+          hold -> {
+            Duration start = world.elapsed();
+            Runnable note = () -> millis.add(world.elapsed().minus(start).toMillis());
+            order.forEach(action -> CurrentWork.onStop(() -> perform(action, app, note)));
+            try {
+              app.sleep(MINUTE);
+            } finally {
+              note.run();
+            }
+          };
 
-          assertThat(world.await(app.run(() -> lock.run(MINUTE, work))))
-              .containsInstanceOf(HoldTimeoutException.class);
-          assertThat(millis).hasSize(2);
-          assertThat(millis.get(0)).as("the action that works").isBetween(1_950L, 2_050L);
-          assertThat(millis.get(1)).as("the interrupt").isBetween(2_200L, 2_300L);
-        });
+      assertThat(world.await(app.run(() -> lock.run(MINUTE, work))))
+          .containsInstanceOf(HoldTimeoutException.class);
+      assertThat(millis).hasSize(2);
+      assertThat(millis.get(0)).as("the action that works").isBetween(1_950L, 2_050L);
+      assertThat(millis.get(1)).as("the interrupt").isBetween(2_200L, 2_300L);
+    });
   }
 
   private static void perform(Action action, SimulatedWorker app, Runnable work)
@@ -97,90 +96,83 @@ class StopActionsSimulationTest {
 
   @Test
   void workThatReturnsBeforeItsInterruptIsNotCompleteAndGetsNoInterruptLater() {
-    run(
-        (world, app, lock) -> {
-          CoordinatedHold.Work<InterruptedException> work =
-              hold -> {
-                CompletableFuture<Void> statement = new CompletableFuture<>();
-                CurrentWork.onStop(
-                    () -> {
-                      statement.complete(null);
-                      app.sleep(Duration.ofMillis(100));
-                    });
-                app.after(MINUTE).await(statement);
-              };
+    run((world, app, lock) -> {
+      CoordinatedHold.Work<InterruptedException> work =
+          hold -> {
+            CompletableFuture<Void> statement = new CompletableFuture<>();
+            CurrentWork.onStop(() -> {
+              statement.complete(null);
+              app.sleep(Duration.ofMillis(100));
+            });
+            app.after(MINUTE).await(statement);
+          };
 
-          CompletableFuture<Optional<Throwable>> caller =
-              app.run(
-                  () -> {
-                    assertThatThrownBy(() -> lock.run(MINUTE, work))
-                        .isInstanceOf(HoldTimeoutException.class)
-                        .hasNoCause();
-                    app.sleep(TIMEOUT);
-                  });
+      CompletableFuture<Optional<Throwable>> caller =
+          app.run(() -> {
+            assertThatThrownBy(() -> lock.run(MINUTE, work))
+                .isInstanceOf(HoldTimeoutException.class)
+                .hasNoCause();
+            app.sleep(TIMEOUT);
+          });
 
-          assertThat(world.await(caller)).isEmpty();
-        });
+      assertThat(world.await(caller)).isEmpty();
+    });
   }
 
   @Test
   void theTaskOfAPartitionGetsNoInterruptThatWasMeantForItsHandler() {
-    run(
-        (world, app, lock) -> {
-          List<String> events = new ArrayList<>();
-          CoordinatedQueue<String> queue =
-              app.coordinator()
-                  .queue("orders", Codec.UTF8, QueueOptions.DEFAULT.withTimeout(TIMEOUT));
-          queue.put("order");
-          CoordinatedQueue.Handler<String> handler =
-              item -> {
-                events.add(item);
-                CompletableFuture<Void> statement = new CompletableFuture<>();
-                CurrentWork.onStop(
-                    () -> {
-                      statement.complete(null);
-                      app.sleep(MINUTE);
-                    });
-                app.after(events.size() == 2 ? MINUTE : Duration.ZERO).await(statement);
-              };
-          app.coordinator()
-              .partitions(
-                  "tenants",
-                  1,
-                  (partition, hold) -> {
-                    events.add("task");
-                    queue.handleInOrder(handler);
-                  });
+    run((world, app, lock) -> {
+      List<String> events = new ArrayList<>();
+      CoordinatedQueue<String> queue =
+          app.coordinator().queue("orders", Codec.UTF8, QueueOptions.DEFAULT.withTimeout(TIMEOUT));
+      queue.put("order");
+      CoordinatedQueue.Handler<String> handler =
+          item -> {
+            events.add(item);
+            CompletableFuture<Void> statement = new CompletableFuture<>();
+            CurrentWork.onStop(() -> {
+              statement.complete(null);
+              app.sleep(MINUTE);
+            });
+            app.after(events.size() == 2 ? MINUTE : Duration.ZERO).await(statement);
+          };
+      app.coordinator()
+          .partitions(
+              "tenants",
+              1,
+              (partition, hold) -> {
+                events.add("task");
+                queue.handleInOrder(handler);
+              });
 
-          world.advance(MINUTE);
+      world.advance(MINUTE);
 
-          assertThat(events).containsExactly("task", "order", "order");
-        });
+      assertThat(events).containsExactly("task", "order", "order");
+    });
   }
 
   @Test
   void aWarningNamesTheRemedyWhenTheInterruptClosesAConnectionToADatabase() {
     try (CapturedLog log = new CapturedLog()) {
-      run(
-          (world, app, lock) -> {
-            Exception closed = new SocketException("Closed by interrupt");
-            for (String name : List.of("sql", "http", "cancelled")) {
-              app.coordinator()
-                  .schedule(
-                      name,
-                      Schedule.onDemand(),
-                      JobOptions.DEFAULT.withTimeout(TIMEOUT),
-                      run -> {
-                        if (name.equals("cancelled")) {
-                          CurrentWork.onStop(() -> {});
-                        }
-                        assertThatThrownBy(() -> app.sleep(MINUTE));
-                        throw name.equals("http") ? closed : new SQLRecoverableException(closed);
-                      })
-                  .runNow();
-            }
-            world.advance(TIMEOUT.multipliedBy(2));
-          });
+      run((world, app, lock) -> {
+        Exception closed = new SocketException("Closed by interrupt");
+        for (String name : List.of("sql", "http", "cancelled")) {
+          app.coordinator()
+              .schedule(
+                  name,
+                  Schedule.onDemand(),
+                  JobOptions.DEFAULT.withTimeout(TIMEOUT),
+                  run -> {
+                    if (name.equals("cancelled")) {
+                      CurrentWork.onStop(() -> {});
+                    }
+                    assertThatThrownBy(() -> app.sleep(MINUTE));
+                    throw name.equals("http") ? closed : new SQLRecoverableException(closed);
+                  })
+              .runNow();
+        }
+        world.advance(TIMEOUT.multipliedBy(2));
+      });
 
       assertThat(log.lines("CurrentWork.onStop(statement::cancel)"))
           .singleElement()

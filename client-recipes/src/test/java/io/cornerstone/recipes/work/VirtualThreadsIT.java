@@ -57,13 +57,12 @@ class VirtualThreadsIT {
   @Test
   void aWaitInAMonitorIsDetected(@TempDir Path folder) throws Throwable {
     FutureTask<?> wait =
-        new FutureTask<>(
-            () -> {
-              synchronized (this) {
-                TimeUnit.MILLISECONDS.timedWait(this, 1);
-              }
-              return null;
-            });
+        new FutureTask<>(() -> {
+          synchronized (this) {
+            TimeUnit.MILLISECONDS.timedWait(this, 1);
+          }
+          return null;
+        });
     Executable work =
         () -> {
           Thread.startVirtualThread(wait);

@@ -293,11 +293,10 @@ class WorkEndSimulationTest {
         return;
       }
       isFirstRunning = true;
-      CurrentWork.onStop(
-          () -> {
-            app.sleep(CANCEL);
-            stop.add("cancelled");
-          });
+      CurrentWork.onStop(() -> {
+        app.sleep(CANCEL);
+        stop.add("cancelled");
+      });
       try {
         Deadline never = Deadline.never(app.coordinator().client());
         switch (way) {

@@ -226,16 +226,15 @@ class WorkThreadsIT {
   void aLostLockEndsAReadFromARegisteredSocket(Client client) throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
         Coordinator coordinator = Coordinator.of(client)) {
-      assertThatThrownBy(
-              () ->
-                  coordinator
-                      .lock("report")
-                      .run(
-                          Duration.ofMinutes(1),
-                          hold -> {
-                            client.kv().delete(hold.key()).join();
-                            read(silent);
-                          }))
+      assertThatThrownBy(() ->
+              coordinator
+                  .lock("report")
+                  .run(
+                      Duration.ofMinutes(1),
+                      hold -> {
+                        client.kv().delete(hold.key()).join();
+                        read(silent);
+                      }))
           .isInstanceOf(HoldLostException.class)
           .hasCauseInstanceOf(SocketException.class);
     }

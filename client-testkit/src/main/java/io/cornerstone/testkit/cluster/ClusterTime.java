@@ -137,19 +137,17 @@ public final class ClusterTime {
       answers.put(client, ofClient);
     }
     Set<Long> renewed = new HashSet<>();
-    answers.forEach(
-        (client, ofClient) -> {
-          List<LeaseId> lost = new ArrayList<>();
-          ofClient.forEach(
-              (lease, answer) -> {
-                if (Waiting.join(answer)) {
-                  renewed.add(lease.value());
-                } else {
-                  lost.add(lease);
-                }
-              });
-          Waiting.join(client.expire(lost)); // Before the cluster ends them.
-        });
+    answers.forEach((client, ofClient) -> {
+      List<LeaseId> lost = new ArrayList<>();
+      ofClient.forEach((lease, answer) -> {
+        if (Waiting.join(answer)) {
+          renewed.add(lease.value());
+        } else {
+          lost.add(lease);
+        }
+      });
+      Waiting.join(client.expire(lost)); // Before the cluster ends them.
+    });
     return renewed;
   }
 
@@ -190,11 +188,10 @@ public final class ClusterTime {
     Collection<Long> all = Waiting.join(leader.leases(Identity.SERVER));
     List<CompletableFuture<Long>> found =
         all.stream()
-            .map(
-                lease ->
-                    leader
-                        .timeToLive(lease, false)
-                        .thenApply(answer -> ttl.test(answer.getTTL()) ? lease : null))
+            .map(lease ->
+                leader
+                    .timeToLive(lease, false)
+                    .thenApply(answer -> ttl.test(answer.getTTL()) ? lease : null))
             .toList();
     Set<Long> leases = new HashSet<>();
     for (CompletableFuture<Long> lease : found) {

@@ -464,10 +464,9 @@ public final class Faults implements Timeline.Source {
   @Override
   public List<Timeline.Bar> bars() {
     return log.events().stream()
-        .map(
-            event ->
-                new Timeline.Bar(
-                    "faults", event.text(), event.begin(), event.end(), Timeline.Mark.CONTEXT))
+        .map(event ->
+            new Timeline.Bar(
+                "faults", event.text(), event.begin(), event.end(), Timeline.Mark.CONTEXT))
         .toList();
   }
 

@@ -87,11 +87,10 @@ final class JvmMember extends TestMember {
         : current
             .run()
             .stopped()
-            .handle(
-                (done, failure) ->
-                    failure == null
-                        ? super.absence()
-                        : "has stopped by itself: " + Completions.unwrap(failure))
+            .handle((done, failure) ->
+                failure == null
+                    ? super.absence()
+                    : "has stopped by itself: " + Completions.unwrap(failure))
             .getNow(super.absence());
   }
 

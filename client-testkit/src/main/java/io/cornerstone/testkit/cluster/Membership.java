@@ -59,18 +59,16 @@ final class Membership {
         "the cluster to accept " + member.name(),
         () ->
             registered(member)
-                .thenCompose(
-                    found ->
-                        found.isPresent()
-                            ? DONE
-                            : again(client().memberAdd(List.of(member.peerUrl())))));
+                .thenCompose(found ->
+                    found.isPresent()
+                        ? DONE
+                        : again(client().memberAdd(List.of(member.peerUrl())))));
     awaitApplied();
-    cluster.change(
-        members -> {
-          if (!members.contains(member)) {
-            members.add(Math.min(index, members.size()), member);
-          }
-        });
+    cluster.change(members -> {
+      if (!members.contains(member)) {
+        members.add(Math.min(index, members.size()), member);
+      }
+    });
     Map<String, String> peerUrls = new TreeMap<>();
     cluster.members().forEach(each -> peerUrls.put(each.name(), each.peerUrl()));
     member.join(peerUrls);
@@ -102,9 +100,8 @@ final class Membership {
         "the cluster to remove " + member.name(),
         () ->
             registered(member)
-                .thenCompose(
-                    found ->
-                        found.isEmpty() ? DONE : again(client().memberRemove(found.get().id()))));
+                .thenCompose(found ->
+                    found.isEmpty() ? DONE : again(client().memberRemove(found.get().id()))));
   }
 
   /**
@@ -147,11 +144,10 @@ final class Membership {
               Waiting.join(
                   attempt
                       .get()
-                      .exceptionally(
-                          failure -> {
-                            last.set(failure);
-                            return false;
-                          })));
+                      .exceptionally(failure -> {
+                        last.set(failure);
+                        return false;
+                      })));
     } catch (IllegalStateException e) {
       Throwable reason = last.get();
       if (reason != null) {
@@ -165,11 +161,10 @@ final class Membership {
   private CompletableFuture<Optional<Member>> registered(TestMember member) {
     return client()
         .memberList()
-        .thenApply(
-            list ->
-                list.members().stream()
-                    .filter(known -> known.peerUrls().contains(member.peerUrl()))
-                    .findFirst());
+        .thenApply(list ->
+            list.members().stream()
+                .filter(known -> known.peerUrls().contains(member.peerUrl()))
+                .findFirst());
   }
 
   private Cluster client() {

@@ -52,15 +52,14 @@ final class Restores {
       throw new IllegalArgumentException("revisionIncrease is negative: " + revisionIncrease);
     }
     require(revisionIncrease > 0 ? Capability.IN_JVM : Capability.DATA_DIR);
-    whileDown(
-        member -> {
-          deleteData(member);
-          if (member instanceof JvmMember inJvm) {
-            inJvm.restore(backup.directory().resolve(SNAPSHOT), revisionIncrease);
-          } else {
-            Directories.copy(copyOf(member, backup), member.dataDir());
-          }
-        });
+    whileDown(member -> {
+      deleteData(member);
+      if (member instanceof JvmMember inJvm) {
+        inJvm.restore(backup.directory().resolve(SNAPSHOT), revisionIncrease);
+      } else {
+        Directories.copy(copyOf(member, backup), member.dataDir());
+      }
+    });
   }
 
   void wipe() {

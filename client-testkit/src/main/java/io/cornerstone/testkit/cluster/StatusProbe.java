@@ -43,11 +43,10 @@ final class StatusProbe implements AutoCloseable {
         .maintenance()
         .withTimeout(timeout)
         .status(member.ownEndpoint())
-        .handle(
-            (status, failure) ->
-                failure == null
-                    ? MemberStatus.of(member, status)
-                    : MemberStatus.missing(member, "does not answer: " + failure.getMessage()));
+        .handle((status, failure) ->
+            failure == null
+                ? MemberStatus.of(member, status)
+                : MemberStatus.missing(member, "does not answer: " + failure.getMessage()));
   }
 
   /** Returns the client, which no fault of a link affects. */

@@ -286,10 +286,9 @@ public final class TestCluster implements AutoCloseable {
     List<Vote> votes = votes();
     return votes.stream()
         .filter(vote -> vote.leaderId() != 0 && vote.leaderId() == vote.memberId())
-        .filter(
-            leader ->
-                votes.stream().filter(vote -> vote.leaderId() == leader.memberId()).count()
-                    > members.size() / 2)
+        .filter(leader ->
+            votes.stream().filter(vote -> vote.leaderId() == leader.memberId()).count()
+                > members.size() / 2)
         .map(Vote::member)
         .findFirst();
   }
@@ -302,10 +301,9 @@ public final class TestCluster implements AutoCloseable {
           .toList();
     }
     return probe.ask(members, STATUS_MAX).stream()
-        .flatMap(
-            status ->
-                status.result().stream()
-                    .map(s -> new Vote(status.member(), s.header().memberId(), s.leaderId())))
+        .flatMap(status ->
+            status.result().stream()
+                .map(s -> new Vote(status.member(), s.header().memberId(), s.leaderId())))
         .toList();
   }
 

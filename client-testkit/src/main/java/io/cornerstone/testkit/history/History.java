@@ -198,25 +198,23 @@ public final class History<I> {
       throw e;
     }
     CompletableFuture<T> recorded = original.newIncompleteFuture();
-    original.whenComplete(
-        (result, failure) -> {
-          if (failure == null) {
-            onSuccess.accept(running, result);
-            recorded.complete(result);
-          } else {
-            try {
-              running.threw(failure);
-            } finally { // Also if the predicate of the history throws.
-              recorded.completeExceptionally(unwrapped(failure));
-            }
-          }
-        });
-    recorded.whenComplete(
-        (result, failure) -> {
-          if (failure != null) {
-            original.cancel(false); // Has no effect if the original one has failed.
-          }
-        });
+    original.whenComplete((result, failure) -> {
+      if (failure == null) {
+        onSuccess.accept(running, result);
+        recorded.complete(result);
+      } else {
+        try {
+          running.threw(failure);
+        } finally { // Also if the predicate of the history throws.
+          recorded.completeExceptionally(unwrapped(failure));
+        }
+      }
+    });
+    recorded.whenComplete((result, failure) -> {
+      if (failure != null) {
+        original.cancel(false); // Has no effect if the original one has failed.
+      }
+    });
     return recorded;
   }
 
@@ -291,14 +289,13 @@ public final class History<I> {
     return sources.stream()
         .flatMap(source -> source.bars().stream())
         .filter(bar -> !bar.hasEnd() || bar.end() - start >= 0)
-        .map(
-            bar ->
-                new Timeline.Bar(
-                    bar.lane(),
-                    bar.text(),
-                    Math.max(0, bar.begin() - start),
-                    bar.hasEnd() ? bar.end() - start : Long.MAX_VALUE,
-                    bar.mark()))
+        .map(bar ->
+            new Timeline.Bar(
+                bar.lane(),
+                bar.text(),
+                Math.max(0, bar.begin() - start),
+                bar.hasEnd() ? bar.end() - start : Long.MAX_VALUE,
+                bar.mark()))
         .toList();
   }
 }

@@ -71,16 +71,15 @@ final class Linearizability {
             + ".";
     List<Bar> bars =
         calls.stream()
-            .map(
-                call ->
-                    new Bar(
-                        call.process(),
-                        model.describe(call.operation(), call.outcome()),
-                        call.begin(),
-                        call.end(),
-                        call.equals(last)
-                            ? Mark.UNEXPLAINED
-                            : part.calls().contains(call) ? Mark.PART : Mark.CONTEXT))
+            .map(call ->
+                new Bar(
+                    call.process(),
+                    model.describe(call.operation(), call.outcome()),
+                    call.begin(),
+                    call.end(),
+                    call.equals(last)
+                        ? Mark.UNEXPLAINED
+                        : part.calls().contains(call) ? Mark.PART : Mark.CONTEXT))
             .toList();
     return new Timeline(headline, bars);
   }

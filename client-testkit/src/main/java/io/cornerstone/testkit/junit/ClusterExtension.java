@@ -134,10 +134,9 @@ public final class ClusterExtension
       current =
           current
               .getParent()
-              .orElseThrow(
-                  () ->
-                      new ParameterResolutionException(
-                          "the test has no @WithCluster, and no ClusterExtension.of in a field"));
+              .orElseThrow(() ->
+                  new ParameterResolutionException(
+                      "the test has no @WithCluster, and no ClusterExtension.of in a field"));
     }
   }
 
@@ -153,10 +152,9 @@ public final class ClusterExtension
   private static Optional<ClusterSetup> annotated(ExtensionContext context) {
     return context
         .getElement()
-        .flatMap(
-            element ->
-                AnnotationSupport.findAnnotation(element, WithCluster.class)
-                    .map(annotation -> ClusterSetup.of(annotation).forTests(element, context)));
+        .flatMap(element ->
+            AnnotationSupport.findAnnotation(element, WithCluster.class)
+                .map(annotation -> ClusterSetup.of(annotation).forTests(element, context)));
   }
 
   /** The tests of a registered extension are those of the class. */

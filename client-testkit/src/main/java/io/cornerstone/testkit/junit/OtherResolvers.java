@@ -96,10 +96,9 @@ final class OtherResolvers {
   private static boolean isArgument(AnnotatedElement element, Set<Class<?>> seen) {
     return Arrays.stream(element.getAnnotations())
         .map(Annotation::annotationType)
-        .anyMatch(
-            type ->
-                type.getName().startsWith(OF_PARAMETERIZED_TESTS)
-                    || (seen.add(type) && isArgument(type, seen)));
+        .anyMatch(type ->
+            type.getName().startsWith(OF_PARAMETERIZED_TESTS)
+                || (seen.add(type) && isArgument(type, seen)));
   }
 
   /** Returns the parameters, methods, classes and fields that can declare an extension. */

@@ -22,12 +22,11 @@ final class TestHistory {
               + " method");
     }
     return existing(context)
-        .orElseGet(
-            () -> {
-              ClientHistory created = new ClientHistory();
-              context.getStore(NAMESPACE).put(ClientHistory.class, created);
-              return created;
-            });
+        .orElseGet(() -> {
+          ClientHistory created = new ClientHistory();
+          context.getStore(NAMESPACE).put(ClientHistory.class, created);
+          return created;
+        });
   }
 
   private static Optional<ClientHistory> existing(ExtensionContext context) {

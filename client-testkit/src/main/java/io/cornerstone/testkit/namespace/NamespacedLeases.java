@@ -85,21 +85,19 @@ record NamespacedLeases(Leases leases, Set<LeaseId> granted) implements Leases {
   private static <T> CompletableFuture<T> mapped(CompletableFuture<T> call, UnaryOperator<T> map) {
     CompletableFuture<T> result = call.newIncompleteFuture();
     var unusedAnswer =
-        call.whenComplete(
-            (answer, failure) -> {
-              if (failure == null) {
-                result.complete(map.apply(answer));
-              } else {
-                result.completeExceptionally(failure);
-              }
-            });
+        call.whenComplete((answer, failure) -> {
+          if (failure == null) {
+            result.complete(map.apply(answer));
+          } else {
+            result.completeExceptionally(failure);
+          }
+        });
     var unusedEnd =
-        result.whenComplete(
-            (answer, failure) -> {
-              if (failure != null) {
-                call.cancel(false); // Has no effect if the call itself has failed.
-              }
-            });
+        result.whenComplete((answer, failure) -> {
+          if (failure != null) {
+            call.cancel(false); // Has no effect if the call itself has failed.
+          }
+        });
     return result;
   }
 }

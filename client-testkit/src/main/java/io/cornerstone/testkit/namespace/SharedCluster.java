@@ -164,9 +164,8 @@ final class SharedCluster {
         cleaner
             .kv()
             .delete(KeyRange.prefix(prefix))
-            .whenComplete(
-                (deleted, failure) ->
-                    forget(start, failure == null ? deleted.header().revision() : 0));
+            .whenComplete((deleted, failure) ->
+                forget(start, failure == null ? deleted.header().revision() : 0));
     for (LeaseId lease : leases) {
       cleaned =
           cleaned.thenCombine(

@@ -63,13 +63,12 @@ final class SpareClient implements AutoCloseable {
       thread.shutdown();
       var unused =
           Waiting.join(
-              next.handle(
-                  (client, failure) -> {
-                    if (failure == null) {
-                      client.close();
-                    }
-                    return failure == null;
-                  }));
+              next.handle((client, failure) -> {
+                if (failure == null) {
+                  client.close();
+                }
+                return failure == null;
+              }));
     }
   }
 }

@@ -147,13 +147,12 @@ public final class Nemesis {
             ? DEFAULTS.stream().filter(each -> cluster.faults().supports(each.needed())).toList()
             : settings.kinds;
     SplittableRandom random = new SplittableRandom(seed);
-    return Stream.generate(
-        () ->
-            new Step(
-                upTo(settings.pauseMax, random),
-                kinds.get(random.nextInt(kinds.size())),
-                group(members, 1 + random.nextInt(groupMax), random),
-                upTo(settings.faultMax, random)));
+    return Stream.generate(() ->
+        new Step(
+            upTo(settings.pauseMax, random),
+            kinds.get(random.nextInt(kinds.size())),
+            group(members, 1 + random.nextInt(groupMax), random),
+            upTo(settings.faultMax, random)));
   }
 
   private static Duration upTo(Duration max, SplittableRandom random) {

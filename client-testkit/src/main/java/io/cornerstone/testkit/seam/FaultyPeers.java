@@ -170,17 +170,16 @@ final class FaultyPeers implements PeerNetwork {
         pair.there(),
         () ->
             call.get()
-                .whenComplete(
-                    (answer, failure) ->
-                        pass(
-                            pair.back(),
-                            () -> {
-                              if (failure == null) {
-                                result.complete(answer);
-                              } else {
-                                result.completeExceptionally(failure);
-                              }
-                            })));
+                .whenComplete((answer, failure) ->
+                    pass(
+                        pair.back(),
+                        () -> {
+                          if (failure == null) {
+                            result.complete(answer);
+                          } else {
+                            result.completeExceptionally(failure);
+                          }
+                        })));
     return result;
   }
 

@@ -112,11 +112,10 @@ final class RandomFaults {
         () ->
             world
                 .machines()
-                .forEach(
-                    other -> {
-                      world.restore(machine, other);
-                      world.restore(other, machine);
-                    }));
+                .forEach(other -> {
+                  world.restore(machine, other);
+                  world.restore(other, machine);
+                }));
   }
 
   private Duration upTo(long nanosMax) {

@@ -244,12 +244,11 @@ public final class SimulatedMember extends SimulatedMachine {
         new SimScheduler(
             world.events(), world.random(), clock, this::moved, cause -> failed(used, cause));
     used.faults()
-        .setHook(
-            (kind, path) -> {
-              if (kind == SimFaults.Kind.SYNC) {
-                scheduler.passSyncTime();
-              }
-            });
+        .setHook((kind, path) -> {
+          if (kind == SimFaults.Kind.SYNC) {
+            scheduler.passSyncTime();
+          }
+        });
     final RunningMember member;
     try {
       member =

@@ -143,10 +143,9 @@ public final class HeldReplies {
       return read.getCountOnly() && read.getKey().equals(PROBED) && read.getRangeEnd().isEmpty();
     }
     return operations(request)
-        .anyMatch(
-            op ->
-                op instanceof DeleteRangeRequest delete
-                    && delete.getKey().toStringUtf8().contains("/" + lease.hex()));
+        .anyMatch(op ->
+            op instanceof DeleteRangeRequest delete
+                && delete.getKey().toStringUtf8().contains("/" + lease.hex()));
   }
 
   /** Returns the reason to refuse a request in which another session contends for a name. */
@@ -175,12 +174,10 @@ public final class HeldReplies {
       return Stream.of(request);
     }
     return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
-        .flatMap(
-            op ->
-                op.hasRequestTxn()
-                    ? operations(op.getRequestTxn())
-                    : Stream.of(
-                        op.hasRequestPut() ? op.getRequestPut() : op.getRequestDeleteRange()));
+        .flatMap(op ->
+            op.hasRequestTxn()
+                ? operations(op.getRequestTxn())
+                : Stream.of(op.hasRequestPut() ? op.getRequestPut() : op.getRequestDeleteRange()));
   }
 
   /** Explains the first call that has given up. A test may have made it with the wrong client. */

@@ -73,10 +73,9 @@ public final class Lane {
   /** Decides by chance whether the next message is lost. */
   public boolean losesNext() {
     return effects.stream()
-        .anyMatch(
-            effect ->
-                effect.kind() == Effect.Kind.LOSE
-                    && ThreadLocalRandom.current().nextDouble() < effect.share());
+        .anyMatch(effect ->
+            effect.kind() == Effect.Kind.LOSE
+                && ThreadLocalRandom.current().nextDouble() < effect.share());
   }
 
   /**

@@ -118,10 +118,9 @@ class TestClusterIT {
     TestClusterConfig config =
         TestClusterConfig.DEFAULT
             .withBackend(new Backend.InJvm())
-            .withClient(
-                client -> {
-                  throw new IllegalArgumentException("on purpose");
-                });
+            .withClient(client -> {
+              throw new IllegalArgumentException("on purpose");
+            });
     try (TestCluster cluster = TestCluster.start(config)) {
       assertThatThrownBy(cluster::newClient).hasMessage("on purpose");
     }

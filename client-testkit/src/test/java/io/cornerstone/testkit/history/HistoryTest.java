@@ -31,23 +31,21 @@ class HistoryTest {
     assertThat(history.<Integer, RuntimeException>call("anna", Counters.get("c"), () -> 0))
         .isZero();
     history.run("anna", Counters.add("c", 1), () -> {});
-    assertThatThrownBy(
-            () ->
-                history.run(
-                    "bert",
-                    Counters.add("c", 1),
-                    () -> {
-                      throw new IllegalStateException("refused");
-                    }))
+    assertThatThrownBy(() ->
+            history.run(
+                "bert",
+                Counters.add("c", 1),
+                () -> {
+                  throw new IllegalStateException("refused");
+                }))
         .hasMessage("refused");
-    assertThatThrownBy(
-            () ->
-                history.run(
-                    "bert",
-                    Counters.add("c", 1),
-                    () -> {
-                      throw new IOException("connection lost");
-                    }))
+    assertThatThrownBy(() ->
+            history.run(
+                "bert",
+                Counters.add("c", 1),
+                () -> {
+                  throw new IOException("connection lost");
+                }))
         .hasMessage("connection lost");
     assertThat(outcomes())
         .containsExactly(Outcome.returned(0), Outcome.DONE, Outcome.FAILED, Outcome.UNKNOWN);
@@ -121,13 +119,12 @@ class HistoryTest {
     ExecutorService threads = Executors.newFixedThreadPool(4);
     for (int i = 0; i < 4; i++) {
       String process = "thread " + i;
-      threads.execute(
-          () -> {
-            for (int j = 0; j < 500; j++) {
-              history.call(process, Counters.add("c", 1), counter::incrementAndGet);
-              history.call(process, Counters.get("c"), counter::get);
-            }
-          });
+      threads.execute(() -> {
+        for (int j = 0; j < 500; j++) {
+          history.call(process, Counters.add("c", 1), counter::incrementAndGet);
+          history.call(process, Counters.get("c"), counter::get);
+        }
+      });
     }
     threads.shutdown();
     assertThat(threads.awaitTermination(60, TimeUnit.SECONDS)).isTrue();

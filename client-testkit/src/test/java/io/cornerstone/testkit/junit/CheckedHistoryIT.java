@@ -67,14 +67,13 @@ class CheckedHistoryIT {
   void aViolationFailsTheTest() {
     assertThat(failures(CacheCase.class))
         .singleElement()
-        .satisfies(
-            failure -> {
-              assertThat(failure)
-                  .isInstanceOf(AssertionError.class)
-                  .hasMessageStartingWith("cache received order = lost (revision ")
-                  .hasMessageContaining("but the recorded write is order = paid (revision ");
-              assertThat(failure.getSuppressed()).hasSize(1); // The state of the members.
-            });
+        .satisfies(failure -> {
+          assertThat(failure)
+              .isInstanceOf(AssertionError.class)
+              .hasMessageStartingWith("cache received order = lost (revision ")
+              .hasMessageContaining("but the recorded write is order = paid (revision ");
+          assertThat(failure.getSuppressed()).hasSize(1); // The state of the members.
+        });
   }
 
   @Test

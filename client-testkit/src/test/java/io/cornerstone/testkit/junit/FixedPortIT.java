@@ -145,13 +145,11 @@ class FixedPortIT {
     List<URI> wanted = List.of(URI.create("http://127.0.0.1:" + PORT));
 
     assertThat(
-            logOf(
-                () ->
-                    TestCluster.start(
-                            3,
-                            server ->
-                                server.withListeners(server.listeners().withClientUrls(wanted)))
-                        .close()))
+            logOf(() ->
+                TestCluster.start(
+                        3,
+                        server -> server.withListeners(server.listeners().withClientUrls(wanted)))
+                    .close()))
         .containsOnlyOnce("TestClusterConfig.withClientPort");
     assertThat(logOf(() -> TestCluster.start(1, UnaryOperator.identity()).close()))
         .doesNotContain("withClientPort");

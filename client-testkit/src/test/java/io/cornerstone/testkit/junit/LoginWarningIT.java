@@ -141,13 +141,12 @@ class LoginWarningIT {
                 TestClusterConfig.DEFAULT
                     .withBackend(new Backend.InJvm())
                     .withTls()
-                    .withServer(
-                        server ->
-                            server.withClientTls(
-                                server
-                                    .clientTls()
-                                    .withTrustedCa(TestCertificates.trustedCa())
-                                    .withRequiredCertificate(true))))
+                    .withServer(server ->
+                        server.withClientTls(
+                            server
+                                .clientTls()
+                                .withTrustedCa(TestCertificates.trustedCa())
+                                .withRequiredCertificate(true))))
             .withIsolation(Isolation.CLUSTER);
 
     @RepeatedTest(2)

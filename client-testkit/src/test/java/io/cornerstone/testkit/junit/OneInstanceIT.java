@@ -160,10 +160,9 @@ class OneInstanceIT {
         ClusterExtension.of(
                 TestClusterConfig.DEFAULT
                     .withBackend(new Backend.InJvm())
-                    .withServer(
-                        server -> {
-                          throw new AssertionError("a member starts");
-                        }))
+                    .withServer(server -> {
+                      throw new AssertionError("a member starts");
+                    }))
             .withIsolation(Isolation.CLUSTER);
 
     @Test
@@ -186,9 +185,8 @@ class OneInstanceIT {
     @RegisterExtension
     static final ClusterExtension CLUSTER =
         ClusterExtension.of(
-            CONFIG.withServer(
-                server ->
-                    server.withStorage(server.storage().withDataDir(folder.resolve("member")))));
+            CONFIG.withServer(server ->
+                server.withStorage(server.storage().withDataDir(folder.resolve("member")))));
 
     @Test
     void hasItsCluster() {

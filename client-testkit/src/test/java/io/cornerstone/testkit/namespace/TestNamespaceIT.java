@@ -149,10 +149,9 @@ class TestNamespaceIT {
       TestClusterConfig usable =
           TestClusterConfig.DEFAULT.withBackend(new Backend.Endpoints(running.endpoints()));
       TestClusterConfig unusable =
-          usable.withClient(
-              client -> {
-                throw new IllegalStateException("unusable");
-              });
+          usable.withClient(client -> {
+            throw new IllegalStateException("unusable");
+          });
       for (int i = 0; i < 4; i++) {
         assertThatThrownBy(() -> TestNamespace.open(unusable)).hasMessageContaining("unusable");
       }
@@ -173,11 +172,10 @@ class TestNamespaceIT {
   void refusesAClientThatIsCreatedDuringTheClose() {
     List<TestNamespace> opened = new ArrayList<>();
     TestClusterConfig closing =
-        CONFIG.withClient(
-            client -> {
-              opened.forEach(TestNamespace::close);
-              return client;
-            });
+        CONFIG.withClient(client -> {
+          opened.forEach(TestNamespace::close);
+          return client;
+        });
     try (TestNamespace keys = TestNamespace.open(closing)) {
       opened.add(keys);
 
@@ -216,11 +214,10 @@ class TestNamespaceIT {
               () -> client.electionService().leader("a"));
 
       assertThat(calls)
-          .allSatisfy(
-              call ->
-                  assertThatThrownBy(call::run)
-                      .isInstanceOf(UnsupportedOperationException.class)
-                      .hasMessageContaining("isolation = Isolation.CLUSTER"));
+          .allSatisfy(call ->
+              assertThatThrownBy(call::run)
+                  .isInstanceOf(UnsupportedOperationException.class)
+                  .hasMessageContaining("isolation = Isolation.CLUSTER"));
       assertThat(client.cluster().memberList().join().members()).hasSize(1);
     }
   }

@@ -236,12 +236,11 @@ class BurstSimulationTest {
 
           assertThat(burst.calls.stream().filter(CompletableFuture::isDone))
               .hasSize(5)
-              .allSatisfy(
-                  call -> {
-                    EtcdException refusal = (EtcdException) call.exceptionNow();
-                    assertThat(refusal.code()).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
-                    assertThat(refusal).hasMessageContainingAll("not sent", "1 GiB");
-                  });
+              .allSatisfy(call -> {
+                EtcdException refusal = (EtcdException) call.exceptionNow();
+                assertThat(refusal.code()).isEqualTo(StatusCode.RESOURCE_EXHAUSTED);
+                assertThat(refusal).hasMessageContainingAll("not sent", "1 GiB");
+              });
 
           burst.calls.forEach(call -> call.cancel(false));
           Burst next = new Burst(10, i -> client.kv().put(Bytes.of("k"), value));

@@ -89,12 +89,11 @@ class ClientSimulationTest {
       if (!isOver) {
         var unused =
             request()
-                .whenComplete(
-                    (answer, failure) -> {
-                      done += failure == null ? 1 : 0;
-                      var unusedTimer =
-                          executor.schedule(this::next, random.nextInt(200), TimeUnit.MILLISECONDS);
-                    });
+                .whenComplete((answer, failure) -> {
+                  done += failure == null ? 1 : 0;
+                  var unusedTimer =
+                      executor.schedule(this::next, random.nextInt(200), TimeUnit.MILLISECONDS);
+                });
       }
     }
 

@@ -17,48 +17,45 @@ class ProcessClockTest {
 
   @Test
   void aLaterProcessStartsAtTheTimeOfTheWorld() {
-    Simulation.run(
-        world -> {
-          SimulatedProcess first = world.process("first");
-          Instant start = first.clock().instant();
-          world.advance(MINUTE);
+    Simulation.run(world -> {
+      SimulatedProcess first = world.process("first");
+      Instant start = first.clock().instant();
+      world.advance(MINUTE);
 
-          Instant later = world.process("later").clock().instant();
+      Instant later = world.process("later").clock().instant();
 
-          assertThat(start).isEqualTo("2030-01-01T00:00:00Z");
-          assertThat(later).isEqualTo(start.plus(MINUTE));
-          assertThat(first.clock().instant()).isCloseTo(later, within(601, MILLIS));
-        });
+      assertThat(start).isEqualTo("2030-01-01T00:00:00Z");
+      assertThat(later).isEqualTo(start.plus(MINUTE));
+      assertThat(first.clock().instant()).isCloseTo(later, within(601, MILLIS));
+    });
   }
 
   @Test
   void aRestartKeepsTheTimeOfTheWorldAndForgetsAJump() {
-    Simulation.run(
-        world -> {
-          List<Instant> starts = new ArrayList<>();
-          SimulatedProcess process = world.process("anna", it -> starts.add(it.clock().instant()));
-          process.jumpClock(Duration.ofDays(1));
-          world.advance(MINUTE);
-          process.kill();
-          world.advance(MINUTE);
+    Simulation.run(world -> {
+      List<Instant> starts = new ArrayList<>();
+      SimulatedProcess process = world.process("anna", it -> starts.add(it.clock().instant()));
+      process.jumpClock(Duration.ofDays(1));
+      world.advance(MINUTE);
+      process.kill();
+      world.advance(MINUTE);
 
-          process.restart();
+      process.restart();
 
-          assertThat(starts).containsExactly(starts.get(0), starts.get(0).plusSeconds(120));
-        });
+      assertThat(starts).containsExactly(starts.get(0), starts.get(0).plusSeconds(120));
+    });
   }
 
   @Test
   void aLaterClientStartsAtTheTimeOfTheWorld() {
-    Simulation.run(
-        world -> {
-          Instant start = world.process("first").clock().instant();
-          SimulatedCluster cluster = world.cluster(1);
-          world.advance(MINUTE);
+    Simulation.run(world -> {
+      Instant start = world.process("first").clock().instant();
+      SimulatedCluster cluster = world.cluster(1);
+      world.advance(MINUTE);
 
-          Instant later = Environment.of(cluster.newClient()).clock().instant();
+      Instant later = Environment.of(cluster.newClient()).clock().instant();
 
-          assertThat(later).isEqualTo(start.plusMillis(world.elapsed().toMillis()));
-        });
+      assertThat(later).isEqualTo(start.plusMillis(world.elapsed().toMillis()));
+    });
   }
 }

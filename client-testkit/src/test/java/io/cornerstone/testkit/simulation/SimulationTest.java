@@ -20,32 +20,30 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
   @Test
   void aClientUsesAClusterOfRealMembers() {
-    run(
-        world -> {
-          Client client = world.cluster(3).newClient();
-          world.await(client.kv().put("greeting", "hello"));
-          GetResult found = world.await(client.kv().get("greeting"));
-          assertThat(found.kvs())
-              .singleElement()
-              .satisfies(kv -> assertThat(kv.value().utf8()).isEqualTo("hello"));
-          client.close();
-          world.advance(Duration.ofSeconds(1));
-        });
+    run(world -> {
+      Client client = world.cluster(3).newClient();
+      world.await(client.kv().put("greeting", "hello"));
+      GetResult found = world.await(client.kv().get("greeting"));
+      assertThat(found.kvs())
+          .singleElement()
+          .satisfies(kv -> assertThat(kv.value().utf8()).isEqualTo("hello"));
+      client.close();
+      world.advance(Duration.ofSeconds(1));
+    });
   }
 
   @Test
   void acknowledgedDataSurvivesAPowerFailureOfAllMembers() {
-    run(
-        world -> {
-          SimulatedCluster cluster = world.cluster(3);
-          Client client = cluster.newClient();
-          world.await(client.kv().put("a", "b"));
-          cluster.members().forEach(SimulatedMember::losePower);
-          world.advance(Duration.ofSeconds(1));
-          world.heal();
-          cluster.awaitReady();
-          assertThat(world.await(client.kv().get("a")).kvs()).hasSize(1);
-        });
+    run(world -> {
+      SimulatedCluster cluster = world.cluster(3);
+      Client client = cluster.newClient();
+      world.await(client.kv().put("a", "b"));
+      cluster.members().forEach(SimulatedMember::losePower);
+      world.advance(Duration.ofSeconds(1));
+      world.heal();
+      cluster.awaitReady();
+      assertThat(world.await(client.kv().get("a")).kvs()).hasSize(1);
+    });
   }
 
   @Test
@@ -76,10 +74,9 @@ class SimulationTest {
               world
                   .process("worker")
                   .executor()
-                  .execute(
-                      () -> {
-                        throw new IllegalStateException("a bug");
-                      });
+                  .execute(() -> {
+                    throw new IllegalStateException("a bug");
+                  });
               world.advance(Duration.ofSeconds(1));
             });
 
@@ -121,89 +118,82 @@ class SimulationTest {
 
   @Test
   void callbacksCannotLetTimePass() {
-    run(
-        world -> {
-          CompletableFuture<Void> called =
-              CompletableFuture.runAsync(
-                  () -> world.advance(Duration.ofSeconds(1)), world.process("worker").executor());
-          assertThatThrownBy(() -> world.await(called))
-              .hasRootCauseInstanceOf(IllegalStateException.class);
-        });
+    run(world -> {
+      CompletableFuture<Void> called =
+          CompletableFuture.runAsync(
+              () -> world.advance(Duration.ofSeconds(1)), world.process("worker").executor());
+      assertThatThrownBy(() -> world.await(called))
+          .hasRootCauseInstanceOf(IllegalStateException.class);
+    });
   }
 
   @Test
   void timeoutsOfFuturesFollowSimulatedTime() {
-    run(
-        world -> {
-          SimulatedCluster cluster = world.cluster(3);
-          SimulatedProcess worker = world.process("worker");
-          Client client = worker.connect(cluster);
-          world.isolate(worker);
-          Duration start = world.elapsed();
+    run(world -> {
+      SimulatedCluster cluster = world.cluster(3);
+      SimulatedProcess worker = world.process("worker");
+      Client client = worker.connect(cluster);
+      world.isolate(worker);
+      Duration start = world.elapsed();
 
-          CompletableFuture<GetResult> answer =
-              client.kv().withTimeout(Duration.ofHours(1)).get("a").orTimeout(60, TimeUnit.SECONDS);
+      CompletableFuture<GetResult> answer =
+          client.kv().withTimeout(Duration.ofHours(1)).get("a").orTimeout(60, TimeUnit.SECONDS);
 
-          assertThat(catchThrowableOfType(CompletionException.class, () -> world.await(answer)))
-              .hasCauseInstanceOf(TimeoutException.class);
-          assertThat(world.elapsed().minus(start))
-              .isBetween(Duration.ofSeconds(59), Duration.ofSeconds(61));
-        });
+      assertThat(catchThrowableOfType(CompletionException.class, () -> world.await(answer)))
+          .hasCauseInstanceOf(TimeoutException.class);
+      assertThat(world.elapsed().minus(start))
+          .isBetween(Duration.ofSeconds(59), Duration.ofSeconds(61));
+    });
   }
 
   @Test
   void anExecutorThatIsShutDownEndsPeriodicTasksButNoClient() {
-    run(
-        world -> {
-          SimulatedProcess worker = world.process("worker");
-          Client client = worker.connect(world.cluster(1));
-          AtomicInteger runs = new AtomicInteger();
-          var unused =
-              worker.executor().scheduleAtFixedRate(runs::incrementAndGet, 1, 1, TimeUnit.SECONDS);
-          world.advance(Duration.ofSeconds(5));
-          worker.executor().shutdown();
-          int before = runs.get();
-          world.advance(Duration.ofSeconds(5));
-          assertThat(runs.get()).isEqualTo(before).isPositive();
-          world.await(client.kv().put("a", "b"));
-        });
+    run(world -> {
+      SimulatedProcess worker = world.process("worker");
+      Client client = worker.connect(world.cluster(1));
+      AtomicInteger runs = new AtomicInteger();
+      var unused =
+          worker.executor().scheduleAtFixedRate(runs::incrementAndGet, 1, 1, TimeUnit.SECONDS);
+      world.advance(Duration.ofSeconds(5));
+      worker.executor().shutdown();
+      int before = runs.get();
+      world.advance(Duration.ofSeconds(5));
+      assertThat(runs.get()).isEqualTo(before).isPositive();
+      world.await(client.kv().put("a", "b"));
+    });
   }
 
   @Test
   void aMemberThatIsDownComesBackIfOtherFaultsAreChosen() {
-    run(
-        world -> {
-          SimulatedCluster cluster = world.cluster(3);
-          world.randomFaults(SimulatedFault.KILL);
-          world.await(
-              "a member is down", () -> !cluster.members().stream().allMatch(m -> m.isRunning()));
-          world.randomFaults(SimulatedFault.CLOCK_JUMP);
-          world.await(
-              "all members run", () -> cluster.members().stream().allMatch(m -> m.isRunning()));
-        });
+    run(world -> {
+      SimulatedCluster cluster = world.cluster(3);
+      world.randomFaults(SimulatedFault.KILL);
+      world.await(
+          "a member is down", () -> !cluster.members().stream().allMatch(m -> m.isRunning()));
+      world.randomFaults(SimulatedFault.CLOCK_JUMP);
+      world.await("all members run", () -> cluster.members().stream().allMatch(m -> m.isRunning()));
+    });
   }
 
   /** Other tests in this JVM let time pass for all running clients, on their own threads. */
   @Test
   void aSimulatedClientIsNoneOfTheRunningOnes() {
-    run(
-        world -> {
-          GrpcClient client = (GrpcClient) world.cluster(1).newClient();
-          assertThat(GrpcClient.running()).doesNotContain(client);
-        });
+    run(world -> {
+      GrpcClient client = (GrpcClient) world.cluster(1).newClient();
+      assertThat(GrpcClient.running()).doesNotContain(client);
+    });
   }
 
   @Test
   void refusedConnectionsAreForgotten() {
-    run(
-        world -> {
-          SimulatedCluster cluster = world.cluster(1);
-          Client client = cluster.newClient();
-          cluster.members().get(0).kill();
-          var unused = client.kv().withTimeout(Duration.ofMinutes(1)).get("a");
-          world.advance(Duration.ofMinutes(1));
-          assertThat(world.clients().connections()).isLessThan(3);
-        });
+    run(world -> {
+      SimulatedCluster cluster = world.cluster(1);
+      Client client = cluster.newClient();
+      cluster.members().get(0).kill();
+      var unused = client.kv().withTimeout(Duration.ofMinutes(1)).get("a");
+      world.advance(Duration.ofMinutes(1));
+      assertThat(world.clients().connections()).isLessThan(3);
+    });
   }
 
   private static void run(Simulation.Scenario scenario) {

@@ -42,11 +42,10 @@ class LaneTest {
     MemorySocket socket = new MemorySocket(sent);
     LanePump pump = new LanePump(lane, socket, socket);
     FutureTask<Boolean> copied =
-        new FutureTask<>(
-            () -> {
-              pump.run();
-              return true;
-            });
+        new FutureTask<>(() -> {
+          pump.run();
+          return true;
+        });
     Thread thread = new Thread(copied);
 
     lane.begin(Effect.of(Effect.Kind.HOLD));

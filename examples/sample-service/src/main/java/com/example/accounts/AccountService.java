@@ -107,16 +107,15 @@ public final class AccountService implements AutoCloseable {
    */
   public boolean closeDay(String day) {
     return leadership()
-        .map(
-            held ->
-                client
-                    .txn()
-                    .guardedBy(held)
-                    .when(Compare.missing("closed/" + day))
-                    .then(Op.put("closed/" + day, "yes"))
-                    .commit()
-                    .join()
-                    .succeeded())
+        .map(held ->
+            client
+                .txn()
+                .guardedBy(held)
+                .when(Compare.missing("closed/" + day))
+                .then(Op.put("closed/" + day, "yes"))
+                .commit()
+                .join()
+                .succeeded())
         .orElse(false);
   }
 

@@ -55,13 +55,12 @@ class AccountServiceTest {
   void booksEachPaymentOnceIfConnectionsBreak(TestCluster cluster, Faults faults) throws Exception {
     AtomicInteger paid = new AtomicInteger();
     Thread payments =
-        new Thread(
-            () -> {
-              for (int i = 0; i < PAYMENTS; i++) {
-                pay("payment-" + i, "bert");
-                paid.incrementAndGet();
-              }
-            });
+        new Thread(() -> {
+          for (int i = 0; i < PAYMENTS; i++) {
+            pay("payment-" + i, "bert");
+            paid.incrementAndGet();
+          }
+        });
     payments.start();
 
     for (int before = 0; before < PAYMENTS; before = paid.get()) {

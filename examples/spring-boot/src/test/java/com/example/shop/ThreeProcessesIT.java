@@ -149,12 +149,11 @@ class ThreeProcessesIT {
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(20))
         .atMost(TestCluster.PATIENCE)
-        .until(
-            () -> {
-              assertThat(caller.ask("GET", "/relay")).as("a call during the shutdown").isPresent();
-              calls.incrementAndGet();
-              return !victim.process.isAlive();
-            });
+        .until(() -> {
+          assertThat(caller.ask("GET", "/relay")).as("a call during the shutdown").isPresent();
+          calls.incrementAndGet();
+          return !victim.process.isAlive();
+        });
     System.out.printf("none of %d calls failed during the shutdown%n", calls.get());
   }
 

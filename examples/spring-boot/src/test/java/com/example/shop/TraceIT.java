@@ -49,9 +49,7 @@ class TraceIT {
     await().atMost(PATIENCE).until(() -> !worker.events("Started (Shop)").isEmpty());
 
     // More orders than one instance ships, so that the other one gets some.
-    await()
-        .atMost(PATIENCE)
-        .until(() -> order(web) == 200 && worker.events(SHIPPED).size() >= 5);
+    await().atMost(PATIENCE).until(() -> order(web) == 200 && worker.events(SHIPPED).size() >= 5);
     worker.process.destroy();
     await().atMost(PATIENCE).until(() -> !worker.process.isAlive());
 

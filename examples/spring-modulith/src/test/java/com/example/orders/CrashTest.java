@@ -71,11 +71,10 @@ class CrashTest {
       network.refuse();
       network.cut();
       app.getBean(TransactionTemplate.class)
-          .executeWithoutResult(
-              transaction -> {
-                app.getBean(Orders.class).accept(1);
-                transaction.setRollbackOnly();
-              });
+          .executeWithoutResult(transaction -> {
+            app.getBean(Orders.class).accept(1);
+            transaction.setRollbackOnly();
+          });
       app.getBean(Orders.class).accept(2);
       until(() -> log.getAll().contains("no item was put"));
       assertThat(count(app, "event_publication")).isOne();

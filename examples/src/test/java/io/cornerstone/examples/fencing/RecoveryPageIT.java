@@ -172,9 +172,8 @@ class RecoveryPageIT {
   }
 
   private void backUp() {
-    whenAvailable(
-        () ->
-            client.maintenance().snapshot(first.clientUrl(), directory.resolve("backup.db")).get());
+    whenAvailable(() ->
+        client.maintenance().snapshot(first.clientUrl(), directory.resolve("backup.db")).get());
   }
 
   private List<String> snapshots() {

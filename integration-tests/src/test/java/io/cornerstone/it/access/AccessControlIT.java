@@ -77,13 +77,12 @@ class AccessControlIT {
             .withMembers(1)
             .withBackend(new Backend.InJvm())
             .withTls()
-            .withServer(
-                server ->
-                    server.withClientTls(
-                        server
-                            .clientTls()
-                            .withTrustedCa(TestCertificates.trustedCa())
-                            .withRequiredCertificate(true)));
+            .withServer(server ->
+                server.withClientTls(
+                    server
+                        .clientTls()
+                        .withTrustedCa(TestCertificates.trustedCa())
+                        .withRequiredCertificate(true)));
     try (TestCluster cluster = TestCluster.start(config);
         Client root = certified(cluster, "root");
         Client anna = certified(cluster, "anna");

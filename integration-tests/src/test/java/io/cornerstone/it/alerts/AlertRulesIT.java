@@ -161,9 +161,8 @@ class AlertRulesIT {
       instance.ready().join();
       try (Client client =
           instance.newClient(ClientConfig.DEFAULT.withCallTimeout(TestCluster.PATIENCE))) {
-        Eventually.holds(
-            () ->
-                instance.failureTolerance().filter(known -> known.zones().isPresent()).isPresent());
+        Eventually.holds(() ->
+            instance.failureTolerance().filter(known -> known.zones().isPresent()).isPresent());
         var unused = get(url.resolve("/readyz"));
         client.maintenance().raise(new Alarm(7, Alarm.Kind.NO_SPACE)).join();
         return get(url.resolve("/metrics"));

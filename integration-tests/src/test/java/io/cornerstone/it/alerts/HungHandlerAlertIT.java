@@ -127,9 +127,8 @@ class HungHandlerAlertIT {
 
     StringBuilder text = new StringBuilder("rule_files: ['" + AlertRulesIT.RULES + "']\n");
     text.append("tests:\n  - interval: 1m\n    input_series:\n");
-    series.forEach(
-        (name, values) ->
-            text.append("      - {series: '%s', values: %s}\n".formatted(name, inOrder(values))));
+    series.forEach((name, values) ->
+        text.append("      - {series: '%s', values: %s}\n".formatted(name, inOrder(values))));
     text.append("    promql_expr_test:\n").append(checks);
     Path file = Files.writeString(directory.resolve("incident.yaml"), text);
     Process promtool =

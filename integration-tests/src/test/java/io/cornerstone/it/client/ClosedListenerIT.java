@@ -250,14 +250,13 @@ final class ClosedListenerIT {
     Executor counting =
         task -> {
           unfinishedCallbacks.incrementAndGet();
-          threads.execute(
-              () -> {
-                try {
-                  task.run();
-                } finally {
-                  unfinishedCallbacks.decrementAndGet();
-                }
-              });
+          threads.execute(() -> {
+            try {
+              task.run();
+            } finally {
+              unfinishedCallbacks.decrementAndGet();
+            }
+          });
         };
     Client client =
         Client.connect(

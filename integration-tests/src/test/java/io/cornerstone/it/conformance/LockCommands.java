@@ -118,10 +118,8 @@ final class LockCommands {
   private void observe(Words words) {
     Received<LeaderResponse> received = new Received<>();
     observers.put(words.text(1), received);
-    observing.run(
-        () ->
-            ElectionGrpc.newStub(target.channel())
-                .observe(leaderRequest(words.bytes(2)), received));
+    observing.run(() ->
+        ElectionGrpc.newStub(target.channel()).observe(leaderRequest(words.bytes(2)), received));
   }
 
   private ListenableFuture<?> call(Words words) {

@@ -86,12 +86,10 @@ class ServerConformanceIT {
         .filter(script -> isWanted.test(script.name()))
         .filter(script -> script.name().contains(System.getProperty("script", "")))
         .filter(script -> !script.name().equals(NEW) || !isOlder(target))
-        .map(
-            script ->
-                DynamicContainer.dynamicContainer(
-                    script.name(),
-                    cases(
-                        target, script.name().startsWith(FRESH) ? start(target) : shared, script)));
+        .map(script ->
+            DynamicContainer.dynamicContainer(
+                script.name(),
+                cases(target, script.name().startsWith(FRESH) ? start(target) : shared, script)));
   }
 
   private static boolean isOlder(Target target) {
@@ -110,16 +108,14 @@ class ServerConformanceIT {
     List<List<String>> answers = new ArrayList<>();
     Stream<DynamicNode> tests =
         script.cases().stream()
-            .map(
-                test ->
-                    DynamicTest.dynamicTest(test.title(), () -> check(target, run, test, answers)));
-    return tests.onClose(
-        () -> {
-          run.close();
-          if (target.name().equals(System.getProperty("rewrite"))) {
-            script.rewrite(target, answers);
-          }
-        });
+            .map(test ->
+                DynamicTest.dynamicTest(test.title(), () -> check(target, run, test, answers)));
+    return tests.onClose(() -> {
+      run.close();
+      if (target.name().equals(System.getProperty("rewrite"))) {
+        script.rewrite(target, answers);
+      }
+    });
   }
 
   private static void check(

@@ -44,11 +44,10 @@ final class WatchCommands {
 
   List<String> open(Target.Running target, String name) {
     Received<WatchResponse> received = new Received<>();
-    context.run(
-        () -> {
-          var requests = WatchGrpc.newStub(target.channel()).watch(received);
-          streams.put(name, new Stream(requests, received));
-        });
+    context.run(() -> {
+      var requests = WatchGrpc.newStub(target.channel()).watch(received);
+      streams.put(name, new Stream(requests, received));
+    });
     return List.of();
   }
 
@@ -166,12 +165,11 @@ final class WatchCommands {
     Map<String, Long> ends = new LinkedHashMap<>();
     created.forEach((name, watcher) -> ends.put(name, mark(target, watcher)));
     List<String> lines = new ArrayList<>();
-    ends.forEach(
-        (name, end) -> {
-          lines.add(name);
-          Received<WatchResponse> received = Objects.requireNonNull(streams.get(name)).received();
-          drain(received, end, show, lines);
-        });
+    ends.forEach((name, end) -> {
+      lines.add(name);
+      Received<WatchResponse> received = Objects.requireNonNull(streams.get(name)).received();
+      drain(received, end, show, lines);
+    });
     return lines;
   }
 

@@ -58,16 +58,15 @@ class BehindRelayIT {
       for (String wrong : List.of("", "other.test")) {
         try (Client client = Client.connect(tlsTo(tunnel, wrong))) {
           var unused = client.kv().get("key");
-          Eventually.holds(
-              () ->
-                  client
-                      .diagnose()
-                      .join()
-                      .endpoints()
-                      .get(0)
-                      .lastFailure()
-                      .orElse("")
-                      .contains("set server-name"));
+          Eventually.holds(() ->
+              client
+                  .diagnose()
+                  .join()
+                  .endpoints()
+                  .get(0)
+                  .lastFailure()
+                  .orElse("")
+                  .contains("set server-name"));
         }
       }
     }

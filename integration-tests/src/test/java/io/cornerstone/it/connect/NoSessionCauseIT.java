@@ -42,13 +42,12 @@ class NoSessionCauseIT {
             TestClusterConfig.DEFAULT
                 .withTls()
                 .withAccessControl()
-                .withServer(
-                    server ->
-                        server.withClientTls(
-                            server
-                                .clientTls()
-                                .withTrustedCa(TestCertificates.trustedCa())
-                                .withRequiredCertificate(true)))
+                .withServer(server ->
+                    server.withClientTls(
+                        server
+                            .clientTls()
+                            .withTrustedCa(TestCertificates.trustedCa())
+                            .withRequiredCertificate(true)))
                 .withClient(client -> client.withTls(TestCertificates.client("root"))));
   }
 
@@ -106,11 +105,10 @@ class NoSessionCauseIT {
             .withEndpoints(List.of(cluster.endpoints().get(0).replace("https", "http")))
             .withCallTimeout(Duration.ofMillis(200));
     try (Coordinator coordinator = Coordinator.connect(config)) {
-      Eventually.holds(
-          () ->
-              String.valueOf(
-                      catchThrowable(() -> coordinator.doubleBarrier("a", 2).async()).getMessage())
-                  .matches("no session with the cluster within [^:]+: .*use https://.*"));
+      Eventually.holds(() ->
+          String.valueOf(
+                  catchThrowable(() -> coordinator.doubleBarrier("a", 2).async()).getMessage())
+              .matches("no session with the cluster within [^:]+: .*use https://.*"));
     }
   }
 
@@ -123,14 +121,13 @@ class NoSessionCauseIT {
 
   private static void assertCause(ClientConfig config, String cause) {
     try (Coordinator coordinator = Coordinator.connect(config)) {
-      Eventually.holds(
-          () -> {
-            Throwable late = catchThrowable(() -> coordinator.lock("a").acquire(WAIT));
-            assertThat(late)
-                .isInstanceOf(TimeoutException.class)
-                .hasMessageContaining("there is no session with the cluster");
-            return String.valueOf(late.getMessage()).contains(cause);
-          });
+      Eventually.holds(() -> {
+        Throwable late = catchThrowable(() -> coordinator.lock("a").acquire(WAIT));
+        assertThat(late)
+            .isInstanceOf(TimeoutException.class)
+            .hasMessageContaining("there is no session with the cluster");
+        return String.valueOf(late.getMessage()).contains(cause);
+      });
     }
   }
 }

@@ -336,13 +336,12 @@ class ConsoleBrowserIT {
               "services/checkout",
               "sessions",
               "checkout-1")
-          .forEach(
-              (page, name) -> {
-                browser.open(url, page);
-                browser.awaitText("[aria-current=page]", page.substring(1));
-                browser.click(name);
-                browser.awaitText("h1", name);
-              });
+          .forEach((page, name) -> {
+            browser.open(url, page);
+            browser.awaitText("[aria-current=page]", page.substring(1));
+            browser.click(name);
+            browser.awaitText("h1", name);
+          });
       browser.click("Overview");
       browser.awaitText(
           "main",
@@ -416,15 +415,14 @@ class ConsoleBrowserIT {
               "the mailbox is full",
               "sessions",
               "narrow/lock")
-          .forEach(
-              (page, text) -> {
-                browser.open(console.url(), page);
-                browser.awaitText("main", text);
-                String hides =
-                    "[...document.querySelectorAll('html, .scroll')]"
-                        + ".some(one => one.scrollWidth > one.clientWidth)";
-                assertThat(browser.evaluate(hides).getAsBoolean()).as(page).isFalse();
-              });
+          .forEach((page, text) -> {
+            browser.open(console.url(), page);
+            browser.awaitText("main", text);
+            String hides =
+                "[...document.querySelectorAll('html, .scroll')]"
+                    + ".some(one => one.scrollWidth > one.clientWidth)";
+            assertThat(browser.evaluate(hides).getAsBoolean()).as(page).isFalse();
+          });
     } finally {
       browser.resize(1280);
     }

@@ -27,12 +27,11 @@ final class CuttingProxy implements AutoCloseable {
   }
 
   CuttingProxy(URI console) throws IOException {
-    run(
-        () -> {
-          while (!listener.isClosed()) {
-            connect(listener.accept(), new Socket(console.getHost(), console.getPort()));
-          }
-        });
+    run(() -> {
+      while (!listener.isClosed()) {
+        connect(listener.accept(), new Socket(console.getHost(), console.getPort()));
+      }
+    });
   }
 
   URI url() {
@@ -48,29 +47,27 @@ final class CuttingProxy implements AutoCloseable {
   private void connect(Socket browser, Socket console) {
     sockets.addAll(List.of(browser, console));
     AtomicBoolean isCut = new AtomicBoolean();
-    run(
-        () -> {
-          try (console) {
-            for (byte[] part = read(browser); part.length > 0; part = read(browser)) {
-              if (new String(part, ISO_8859_1).startsWith("POST ") && isArmed.getAndSet(false)) {
-                isCut.set(true);
-              }
-              console.getOutputStream().write(part);
-            }
+    run(() -> {
+      try (console) {
+        for (byte[] part = read(browser); part.length > 0; part = read(browser)) {
+          if (new String(part, ISO_8859_1).startsWith("POST ") && isArmed.getAndSet(false)) {
+            isCut.set(true);
           }
-        });
-    run(
-        () -> {
-          try (browser) {
-            for (byte[] part = read(console); part.length > 0; part = read(console)) {
-              if (isCut.get()) {
-                browser.getOutputStream().write(replacement.getBytes(ISO_8859_1));
-                return;
-              }
-              browser.getOutputStream().write(part);
-            }
+          console.getOutputStream().write(part);
+        }
+      }
+    });
+    run(() -> {
+      try (browser) {
+        for (byte[] part = read(console); part.length > 0; part = read(console)) {
+          if (isCut.get()) {
+            browser.getOutputStream().write(replacement.getBytes(ISO_8859_1));
+            return;
           }
-        });
+          browser.getOutputStream().write(part);
+        }
+      }
+    });
   }
 
   /** Returns no bytes at the end of the stream. */
@@ -80,14 +77,13 @@ final class CuttingProxy implements AutoCloseable {
   }
 
   private void run(Io work) {
-    threads.execute(
-        () -> {
-          try {
-            work.run();
-          } catch (IOException expected) {
-            // One side has closed its connection.
-          }
-        });
+    threads.execute(() -> {
+      try {
+        work.run();
+      } catch (IOException expected) {
+        // One side has closed its connection.
+      }
+    });
   }
 
   @Override

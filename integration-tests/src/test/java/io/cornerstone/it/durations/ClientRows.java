@@ -204,16 +204,14 @@ record ClientRows(Rows rows) {
     AtomicInteger attempts = new AtomicInteger();
     return Stm.of(rig.client)
         .withOptions(options)
-        .run(
-            tx ->
-                tx.get("key")
-                    .thenCompose(
-                        read -> {
-                          tx.put("key", "own");
-                          return rig.client
-                              .kv()
-                              .put(attempts.incrementAndGet() == 1 ? "key" : "other", "rival");
-                        }));
+        .run(tx ->
+            tx.get("key")
+                .thenCompose(read -> {
+                  tx.put("key", "own");
+                  return rig.client
+                      .kv()
+                      .put(attempts.incrementAndGet() == 1 ? "key" : "other", "rival");
+                }));
   }
 
   private void pausesRead(

@@ -53,12 +53,10 @@ class LargestDurationsIT {
 
   private Stream<DynamicTest> tests(Duration time) {
     return rows.all().entrySet().stream()
-        .map(
-            row ->
-                DynamicTest.dynamicTest(
-                    row.getKey(),
-                    () ->
-                        assertTimeoutPreemptively(ROW_TIME_MAX, () -> row.getValue().check(time))));
+        .map(row ->
+            DynamicTest.dynamicTest(
+                row.getKey(),
+                () -> assertTimeoutPreemptively(ROW_TIME_MAX, () -> row.getValue().check(time))));
   }
 
   /** The rows of timeouts have a simulated network, and no stream. */
@@ -88,16 +86,14 @@ class LargestDurationsIT {
             .filter(LargestDurationsIT::mentionsDuration)
             .map(ClassPath.ClassInfo::load)
             .filter(LargestDurationsIT::isPublic)
-            .flatMap(
-                type ->
-                    Stream.<Executable>concat(
-                        Stream.of(type.getDeclaredMethods()), Stream.of(type.getConstructors())))
+            .flatMap(type ->
+                Stream.<Executable>concat(
+                    Stream.of(type.getDeclaredMethods()), Stream.of(type.getConstructors())))
             .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())
-            .filter(
-                method ->
-                    List.of(method.getGenericParameterTypes())
-                        .toString()
-                        .contains("java.time.Duration"))
+            .filter(method ->
+                List.of(method.getGenericParameterTypes())
+                    .toString()
+                    .contains("java.time.Duration"))
             .map(LargestDurationsIT::signature)
             .toList();
 

@@ -188,17 +188,16 @@ record LockRows(Rows rows) {
         "Coordinator.once(String, Duration, Work)",
         (rig, time) -> {
           AtomicInteger steps = new AtomicInteger();
-          rig.inBackground(
-              () ->
-                  rig.newCoordinator()
-                      .once(
-                          NAME,
-                          time,
-                          hold -> {
-                            steps.incrementAndGet();
-                            rig.work();
-                            steps.incrementAndGet();
-                          }));
+          rig.inBackground(() ->
+              rig.newCoordinator()
+                  .once(
+                      NAME,
+                      time,
+                      hold -> {
+                        steps.incrementAndGet();
+                        rig.work();
+                        steps.incrementAndGet();
+                      }));
           rig.world.await("the first run", () -> steps.get() == 1);
           assertThat(rig.newCoordinator().once(NAME, time, hold -> {})).isFalse();
           assertThat(steps).hasValue(2);

@@ -74,12 +74,11 @@ final class Rig {
   /** Asserts that a call waits until its obstacle is removed, and then returns normally. */
   void assertWaits(Action removal, Action call) throws Exception {
     AtomicBoolean isRemoved = new AtomicBoolean();
-    inBackground(
-        () -> {
-          work();
-          isRemoved.set(true);
-          removal.run();
-        });
+    inBackground(() -> {
+      work();
+      isRemoved.set(true);
+      removal.run();
+    });
     call.run();
     assertThat(isRemoved).as("the call has waited").isTrue();
   }

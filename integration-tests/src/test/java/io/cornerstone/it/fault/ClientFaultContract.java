@@ -160,13 +160,12 @@ abstract class ClientFaultContract {
       direct.kv().compact(last).get(20, SECONDS);
       subscribed.get(20, SECONDS).request(Long.MAX_VALUE);
       BlockingQueue<String> told = new LinkedBlockingQueue<>();
-      await(
-          () -> {
-            for (WatchEvent event = events.poll(); event != null; event = events.poll()) {
-              told.add(shown(event));
-            }
-            return told.size() >= 5;
-          });
+      await(() -> {
+        for (WatchEvent event = events.poll(); event != null; event = events.poll()) {
+          told.add(shown(event));
+        }
+        return told.size() >= 5;
+      });
       assertThat(told)
           .containsExactly(
               "put a 0", "made put b 0", "made put c 1", "made delete a", "made delete old");

@@ -118,13 +118,12 @@ abstract class LostRepliesContract {
         .kv()
         .withTimeout(PATIENT)
         .put(Bytes.of(key), Bytes.of(value))
-        .whenComplete(
-            (result, failure) -> {
-              outcomes.put(value, failure == null);
-              if (failure != null && !(failure instanceof IndeterminateException)) {
-                unexpected.add(failure);
-              }
-            });
+        .whenComplete((result, failure) -> {
+          outcomes.put(value, failure == null);
+          if (failure != null && !(failure instanceof IndeterminateException)) {
+            unexpected.add(failure);
+          }
+        });
   }
 
   private CompletableFuture<GetResult> get(Client client) {

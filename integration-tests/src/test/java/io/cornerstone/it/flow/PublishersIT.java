@@ -137,17 +137,16 @@ class PublishersIT {
   }
 
   private Stream<DynamicTest> tests(Stream<Method> rules, Supplier<Rules<?>> publisher) {
-    return rules.map(
-        rule ->
-            DynamicTest.dynamicTest(
-                rule.getName(),
-                () -> {
-                  try {
-                    publisher.get().check(rule);
-                  } finally {
-                    watching.forEach(Client::close);
-                    watching.clear();
-                  }
-                }));
+    return rules.map(rule ->
+        DynamicTest.dynamicTest(
+            rule.getName(),
+            () -> {
+              try {
+                publisher.get().check(rule);
+              } finally {
+                watching.forEach(Client::close);
+                watching.clear();
+              }
+            }));
   }
 }

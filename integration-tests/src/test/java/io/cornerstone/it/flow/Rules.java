@@ -90,11 +90,10 @@ final class Rules<T> extends FlowPublisherVerification<T> {
         false,
         publisher -> {
           WeakReference<?> subscriber = cancelledSubscriber(publisher);
-          Eventually.holds(
-              () -> {
-                System.gc();
-                return subscriber.get() == null;
-              });
+          Eventually.holds(() -> {
+            System.gc();
+            return subscriber.get() == null;
+          });
         });
   }
 

@@ -294,11 +294,10 @@ abstract class InspectorContract {
   @Test
   void stepsOverOtherDataAndFindsALockInsideThroughItsLease() {
     IntStream.range(0, 90)
-        .mapToObj(
-            batch ->
-                IntStream.range(128 * batch, 128 * (batch + 1))
-                    .mapToObj(i -> Op.put("data/%06d".formatted(i), ""))
-                    .toList())
+        .mapToObj(batch ->
+            IntStream.range(128 * batch, 128 * (batch + 1))
+                .mapToObj(i -> Op.put("data/%06d".formatted(i), ""))
+                .toList())
         .map(puts -> client.txn().then(puts).commit())
         .toList()
         .forEach(CompletableFuture::join);
@@ -318,13 +317,11 @@ abstract class InspectorContract {
   @Test
   void listsEachJobOnceBehindLongHistories() {
     IntStream.range(0, 25)
-        .mapToObj(
-            batch ->
-                IntStream.range(0, 100)
-                    .mapToObj(
-                        i ->
-                            Op.put("cornerstone/jobs/history/old-%d-%d!00".formatted(batch, i), ""))
-                    .toList())
+        .mapToObj(batch ->
+            IntStream.range(0, 100)
+                .mapToObj(
+                    i -> Op.put("cornerstone/jobs/history/old-%d-%d!00".formatted(batch, i), ""))
+                .toList())
         .forEach(puts -> client.txn().then(puts).commit().join());
     try (Coordinator coordinator = Coordinator.of(client)) {
       for (String name : List.of("a", "a/b", "b")) {
@@ -410,11 +407,10 @@ abstract class InspectorContract {
   @Test
   void doesNotStepOverAJobWithoutAnInstance() {
     IntStream.range(0, 90)
-        .mapToObj(
-            batch ->
-                IntStream.range(0, 128)
-                    .mapToObj(i -> Op.put("c" + (i < 8 ? "a" : "b") + "x" + batch + "x" + i, ""))
-                    .toList())
+        .mapToObj(batch ->
+            IntStream.range(0, 128)
+                .mapToObj(i -> Op.put("c" + (i < 8 ? "a" : "b") + "x" + batch + "x" + i, ""))
+                .toList())
         .map(puts -> client.txn().then(puts).commit())
         .toList()
         .forEach(CompletableFuture::join);

@@ -138,12 +138,11 @@ class DeployFilesIT {
     int probes = Ports.free();
     Map<String, String> variables =
         new Workload("kubernetes/server.yaml", List.of()).variables(Pods.IPV6);
-    variables.replaceAll(
-        (name, value) ->
-            value
-                .replace(":2380", ":" + peer)
-                .replace(":2379", ":" + client)
-                .replace(":2381", ":" + probes));
+    variables.replaceAll((name, value) ->
+        value
+            .replace(":2380", ":" + peer)
+            .replace(":2379", ":" + client)
+            .replace(":2381", ":" + probes));
     variables.put("ETCD_BOOTSTRAP_EXPECT", "1");
     if (!hasNativeLibraries) {
       variables.put("JDK_JAVA_OPTIONS", "-Dio.grpc.netty.shaded.io.netty.native.workdir=/proc");

@@ -174,16 +174,15 @@ final class FootprintIT {
     final SoftAssertions softly = new SoftAssertions();
     softly.assertThat(loaded).contains(Coordinator.class.getName());
     softly.assertThat(loaded.stream().filter(UNNEEDED.asPredicate())).as("unneeded").isEmpty();
-    limits.forEach(
-        (prefix, limit) -> {
-          final List<String> group =
-              loaded.stream().filter(name -> group(name, limits.keySet()).equals(prefix)).toList();
-          System.out.printf("classes %s*: %d of %d%n", prefix, group.size(), limit);
-          softly
-              .assertThat(group.size())
-              .as("classes, with their nested classes and lambdas: %s", byOuterClass(group))
-              .isLessThanOrEqualTo(limit);
-        });
+    limits.forEach((prefix, limit) -> {
+      final List<String> group =
+          loaded.stream().filter(name -> group(name, limits.keySet()).equals(prefix)).toList();
+      System.out.printf("classes %s*: %d of %d%n", prefix, group.size(), limit);
+      softly
+          .assertThat(group.size())
+          .as("classes, with their nested classes and lambdas: %s", byOuterClass(group))
+          .isLessThanOrEqualTo(limit);
+    });
     softly.assertAll();
   }
 

@@ -92,10 +92,9 @@ final class HungDiskCluster implements AutoCloseable {
         "three voters",
         () ->
             members.stream()
-                .allMatch(
-                    pod ->
-                        metric(pod, "etcd_server_has_leader") == 1
-                            && metric(pod, "etcd_server_is_learner") == 0));
+                .allMatch(pod ->
+                    metric(pod, "etcd_server_has_leader") == 1
+                        && metric(pod, "etcd_server_is_learner") == 0));
   }
 
   private Pod start(int host, List<String> command) throws IOException {

@@ -243,10 +243,8 @@ class NewAddressesIT {
 
   private void publish() throws IOException {
     StringBuilder records = new StringBuilder("127.0.0.1 localhost\n");
-    listed.forEach(
-        (member, host) ->
-            records.append(
-                "%s cornerstone-peers m%d.test\n".formatted(pods.address(host), member)));
+    listed.forEach((member, host) ->
+        records.append("%s cornerstone-peers m%d.test\n".formatted(pods.address(host), member)));
     Path next = Files.writeString(directory.resolve("names.next"), records);
     Files.move(next, directory.resolve("names"), StandardCopyOption.ATOMIC_MOVE);
   }

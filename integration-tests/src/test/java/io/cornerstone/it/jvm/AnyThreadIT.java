@@ -63,15 +63,12 @@ final class AnyThreadIT {
   Stream<DynamicTest> noForeignTaskRunsInsideAWait(@TempDir Path folder) {
     return new BlockingCalls(cluster, client, coordinator, folder)
         .all().entrySet().stream()
-            .flatMap(
-                call ->
-                    Arrays.stream(Caller.values())
-                        .map(
-                            caller ->
-                                dynamicTest(
-                                    call.getKey() + " on " + caller,
-                                    () ->
-                                        assertThat(intruders(caller, call.getValue())).isZero())));
+            .flatMap(call ->
+                Arrays.stream(Caller.values())
+                    .map(caller ->
+                        dynamicTest(
+                            call.getKey() + " on " + caller,
+                            () -> assertThat(intruders(caller, call.getValue())).isZero())));
   }
 
   /** Shows that the table can fail. */
@@ -136,16 +133,15 @@ final class AnyThreadIT {
     CyclicBarrier both = new CyclicBarrier(2);
     IntStream.range(0, 2)
         .parallel()
-        .forEach(
-            element -> {
-              try {
-                both.await(1, TimeUnit.MINUTES);
-              } catch (Exception e) {
-                throw new AssertionError(e);
-              }
-              if (ForkJoinTask.inForkJoinPool()) {
-                task.run();
-              }
-            });
+        .forEach(element -> {
+          try {
+            both.await(1, TimeUnit.MINUTES);
+          } catch (Exception e) {
+            throw new AssertionError(e);
+          }
+          if (ForkJoinTask.inForkJoinPool()) {
+            task.run();
+          }
+        });
   }
 }

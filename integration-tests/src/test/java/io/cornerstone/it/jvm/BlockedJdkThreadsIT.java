@@ -120,11 +120,10 @@ final class BlockedJdkThreadsIT {
         assertThatThrownBy(anna.lock("taken").async().acquire(Duration.ofMillis(100))::join)
             .hasCauseInstanceOf(TimeoutException.class);
       }
-      assertThatThrownBy(
-              () ->
-                  anna.lock("limited")
-                      .withHoldTimeout(Duration.ofSeconds(1))
-                      .run(PATIENCE, hold -> new CountDownLatch(1).await()))
+      assertThatThrownBy(() ->
+              anna.lock("limited")
+                  .withHoldTimeout(Duration.ofSeconds(1))
+                  .run(PATIENCE, hold -> new CountDownLatch(1).await()))
           .isInstanceOf(HoldTimeoutException.class);
       runs.await();
     }

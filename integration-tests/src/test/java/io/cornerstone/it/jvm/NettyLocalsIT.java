@@ -121,11 +121,10 @@ final class NettyLocalsIT {
     private static boolean leavesValues(Function<Runnable, Thread> threads, Runnable code)
         throws Exception {
       FutureTask<Boolean> task =
-          new FutureTask<>(
-              () -> {
-                code.run();
-                return InternalThreadLocalMap.getIfSet() != null;
-              });
+          new FutureTask<>(() -> {
+            code.run();
+            return InternalThreadLocalMap.getIfSet() != null;
+          });
       threads.apply(task).start();
       return task.get();
     }
@@ -137,10 +136,9 @@ final class NettyLocalsIT {
     /** Without a lookup, the thread of the first call always sets up the connection. */
     static boolean aCallThatConnects(Path folder) throws Exception {
       try (Client client = Client.connect("unix://" + folder.resolve("absent"))) {
-        return leavesValues(
-            () ->
-                assertThatThrownBy(client.kv().withTimeout(Duration.ofMillis(500)).get("a")::join)
-                    .isInstanceOf(CompletionException.class));
+        return leavesValues(() ->
+            assertThatThrownBy(client.kv().withTimeout(Duration.ofMillis(500)).get("a")::join)
+                .isInstanceOf(CompletionException.class));
       }
     }
 
@@ -162,12 +160,11 @@ final class NettyLocalsIT {
 
     static boolean aClientWithTls(Path unused) throws Exception {
       try (TestCluster cluster = TestCluster.start(IN_JVM.withTls())) {
-        return leavesValues(
-            () -> {
-              try (Client client = cluster.newClient()) {
-                putLarge(client);
-              }
-            });
+        return leavesValues(() -> {
+          try (Client client = cluster.newClient()) {
+            putLarge(client);
+          }
+        });
       }
     }
 
@@ -191,12 +188,11 @@ final class NettyLocalsIT {
       FastThreadLocal<String> own = new FastThreadLocal<>();
       try (TestCluster cluster = TestCluster.start(IN_JVM);
           Client client = cluster.newClient()) {
-        return leavesValues(
-            () -> {
-              own.set("own");
-              putLarge(client);
-              assertThat(own.get()).isEqualTo("own");
-            });
+        return leavesValues(() -> {
+          own.set("own");
+          putLarge(client);
+          assertThat(own.get()).isEqualTo("own");
+        });
       }
     }
   }

@@ -47,11 +47,10 @@ class FullStorePauseIT {
       server.ready().join();
       coordinator
           .lock("held")
-          .run(
-              hold -> {
-                fill(writer);
-                assertThat(hold.isHeld()).isTrue();
-              });
+          .run(hold -> {
+            fill(writer);
+            assertThat(hold.isHeld()).isTrue();
+          });
       assertThat(writer.maintenance().alarms().join().alarms()).isEmpty();
     }
   }

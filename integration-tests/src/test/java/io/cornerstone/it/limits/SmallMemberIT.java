@@ -174,14 +174,13 @@ class SmallMemberIT {
         .prefix("many/")
         .from(start)
         .resyncAfterCompaction()
-        .listen(
-            event -> {
-              if (event instanceof WatchEvent.Put) {
-                keys.add(event.key());
-              } else {
-                keys.remove(event.key());
-              }
-            });
+        .listen(event -> {
+          if (event instanceof WatchEvent.Put) {
+            keys.add(event.key());
+          } else {
+            keys.remove(event.key());
+          }
+        });
   }
 
   private static void await(String what, BooleanSupplier condition) {

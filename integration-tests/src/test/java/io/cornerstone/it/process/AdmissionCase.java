@@ -172,9 +172,8 @@ record AdmissionCase(AdmissionRow row, Side side, Form form) {
   }
 
   private static Map<String, String> withPaths(Map<String, String> settings, Path files) {
-    settings.replaceAll(
-        (key, value) ->
-            key.endsWith("-file") && value.contains(".") ? files.resolve(value).toString() : value);
+    settings.replaceAll((key, value) ->
+        key.endsWith("-file") && value.contains(".") ? files.resolve(value).toString() : value);
     return settings;
   }
 
@@ -184,15 +183,14 @@ record AdmissionCase(AdmissionRow row, Side side, Form form) {
     Map<String, String> variables = new LinkedHashMap<>();
     common.forEach((flag, value) -> arguments.add("--" + flag + "=" + value));
     other.forEach((key, value) -> arguments.add("--" + side.other().flag(key) + "=" + value));
-    own.forEach(
-        (key, value) -> {
-          String flag = side.flag(key);
-          if (form == Form.FLAG) {
-            arguments.add("--" + flag + "=" + value);
-          } else {
-            variables.put("ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_'), value);
-          }
-        });
+    own.forEach((key, value) -> {
+      String flag = side.flag(key);
+      if (form == Form.FLAG) {
+        arguments.add("--" + flag + "=" + value);
+      } else {
+        variables.put("ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_'), value);
+      }
+    });
     return new Input(arguments, variables);
   }
 
@@ -205,15 +203,14 @@ record AdmissionCase(AdmissionRow row, Side side, Form form) {
     sections.add(side.other().word() + "-transport-security:");
     other.forEach((key, value) -> sections.add("  " + key + ": " + yaml(key, value)));
     sections.add(side.word() + "-transport-security:");
-    own.forEach(
-        (name, value) -> {
-          String key = name.replace(TOP, "");
-          if (name.startsWith(TOP) || FOR_BOTH_SIDES.contains(key)) {
-            top.add(side.flag(key) + ": " + yaml(key, value));
-          } else {
-            sections.add("  " + key + ": " + yaml(key, value));
-          }
-        });
+    own.forEach((name, value) -> {
+      String key = name.replace(TOP, "");
+      if (name.startsWith(TOP) || FOR_BOTH_SIDES.contains(key)) {
+        top.add(side.flag(key) + ": " + yaml(key, value));
+      } else {
+        sections.add("  " + key + ": " + yaml(key, value));
+      }
+    });
     List<String> lines = new ArrayList<>(sections);
     lines.addAll(form == Form.KEY ? lines.size() : 0, top);
     Path file = Files.write(folder.resolve("member.yaml"), lines);

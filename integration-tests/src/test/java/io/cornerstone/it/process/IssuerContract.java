@@ -117,12 +117,10 @@ abstract class IssuerContract {
     CompletableFuture<Client> self = new CompletableFuture<>();
     ClientConfig config =
         config()
-            .withTokenSupplier(
-                () -> {
-                  asked.incrementAndGet();
-                  return issuer.token(
-                      "anna", self.join().auth().status().join().authRevision(), LONG);
-                });
+            .withTokenSupplier(() -> {
+              asked.incrementAndGet();
+              return issuer.token("anna", self.join().auth().status().join().authRevision(), LONG);
+            });
     try (Client client = Client.connect(config)) {
       self.complete(client);
       Hold hold = new Mutex(Session.open(client, LONG).join(), "app/lock").acquire().join();
@@ -146,14 +144,13 @@ abstract class IssuerContract {
     AtomicInteger asked = new AtomicInteger();
     ClientConfig config =
         config()
-            .withTokenSupplier(
-                () -> {
-                  if (asked.incrementAndGet() == 2) {
-                    throw new IllegalStateException("the issuer is down");
-                  }
-                  tokens.add(token("anna", Duration.ofSeconds(3)));
-                  return tokens.get(tokens.size() - 1);
-                });
+            .withTokenSupplier(() -> {
+              if (asked.incrementAndGet() == 2) {
+                throw new IllegalStateException("the issuer is down");
+              }
+              tokens.add(token("anna", Duration.ofSeconds(3)));
+              return tokens.get(tokens.size() - 1);
+            });
     try (Client client = Client.connect(config)) {
       List<String> first = new CopyOnWriteArrayList<>();
       client.watch().key("app/w").listen(event -> first.add(event.key().utf8())).created().join();
@@ -206,11 +203,10 @@ abstract class IssuerContract {
     Client client = Client.connect(config().withToken(token("anna", LONG)));
     try (Viewer viewer = new Viewer(client, InstantSource.system())) {
       assertThat(viewer.user()).isEqualTo("anna");
-      Eventually.holds(
-          () -> {
-            var unused = viewer.changes(0, key -> true, Duration.ZERO);
-            return viewer.readableKey().utf8().equals("app/");
-          });
+      Eventually.holds(() -> {
+        var unused = viewer.changes(0, key -> true, Duration.ZERO);
+        return viewer.readableKey().utf8().equals("app/");
+      });
     }
   }
 

@@ -106,11 +106,10 @@ class LauncherIT {
   /** Returns the flags with which the JVM runs if the user has set these options. */
   private static String jvmFlags(ServerBinary binary, String options) {
     List<String> command = new ArrayList<>(binary.with(List.of("--version")));
-    command.replaceAll(
-        word ->
-            word.startsWith("CORNERSTONE_JAVA_OPTS=")
-                ? "CORNERSTONE_JAVA_OPTS=-XX:+PrintCommandLineFlags " + options
-                : word);
+    command.replaceAll(word ->
+        word.startsWith("CORNERSTONE_JAVA_OPTS=")
+            ? "CORNERSTONE_JAVA_OPTS=-XX:+PrintCommandLineFlags " + options
+            : word);
     CommandResult result = RunningCommand.run(command, Map.of(), "", TIMEOUT);
     assertThat(result.exitCode()).as(result.err()).isZero();
     return result.out();
@@ -145,11 +144,10 @@ class LauncherIT {
     try (ProcessCluster cluster = ProcessCluster.start(Target.launcher(), 3, Target.CALM)) {
       assertThat(cluster.members())
           .allSatisfy(member -> assertThat(program(member.pid())).endsWith("/java"))
-          .allSatisfy(
-              member ->
-                  assertThat(member.output())
-                      .contains("\"msg\":\"published ")
-                      .contains("\"msg\":\"enabled capabilities for version\""));
+          .allSatisfy(member ->
+              assertThat(member.output())
+                  .contains("\"msg\":\"published ")
+                  .contains("\"msg\":\"enabled capabilities for version\""));
       put(cluster.members().get(0), "a", "1");
       for (ServerProcess member : cluster.members()) {
         assertThat(member.stop()).as(member.output()).isZero();

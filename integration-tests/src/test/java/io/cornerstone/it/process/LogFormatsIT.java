@@ -31,16 +31,15 @@ class LogFormatsIT {
       List<String> lines = Files.readAllLines(file);
       assertThat(lines).as("both outputs are equal").isEqualTo(server.output().lines().toList());
       assertThat(lines)
-          .allSatisfy(
-              line -> {
-                JsonObject entry = JsonParser.parseString(line).getAsJsonObject();
-                assertThat(entry.keySet()).startsWith("level", "ts", "caller", "msg");
-                assertThat(entry.get("level").getAsString()).isIn("debug", "info", "warn", "error");
-                assertThat(entry.get("ts").getAsString()).matches(TIME);
-                assertThat(entry.get("caller").getAsString())
-                    .matches("[\\w/]+(\\.java:\\d+)?")
-                    .doesNotContain("ServerLog");
-              })
+          .allSatisfy(line -> {
+            JsonObject entry = JsonParser.parseString(line).getAsJsonObject();
+            assertThat(entry.keySet()).startsWith("level", "ts", "caller", "msg");
+            assertThat(entry.get("level").getAsString()).isIn("debug", "info", "warn", "error");
+            assertThat(entry.get("ts").getAsString()).matches(TIME);
+            assertThat(entry.get("caller").getAsString())
+                .matches("[\\w/]+(\\.java:\\d+)?")
+                .doesNotContain("ServerLog");
+          })
           .noneMatch(line -> line.contains("precious"));
       assertThat(lines.stream().map(LogFormatsIT::message))
           .contains("became leader at term 1", "ready to serve client requests")
@@ -56,9 +55,8 @@ class LogFormatsIT {
       assertThat(server.output().lines())
           .isNotEmpty()
           // Slow calls are logged as warnings.
-          .allMatch(
-              line ->
-                  line.matches(TIME + "\t(?:info|warn)\t[\\w/]+\\.java:\\d+\t[^\t]+(\t\\{.*})?"))
+          .allMatch(line ->
+              line.matches(TIME + "\t(?:info|warn)\t[\\w/]+\\.java:\\d+\t[^\t]+(\t\\{.*})?"))
           .anyMatch(line -> line.contains("\tinfo\t"));
     }
   }

@@ -123,17 +123,16 @@ class MembershipIT {
   }
 
   private static ServerProcess add(ProcessCluster cluster, ServerProcess asked, String... flags) {
-    return cluster.addMember(
-        (name, peerUrl) -> {
-          String[] command = new String[4 + flags.length];
-          command[0] = "member";
-          command[1] = "add";
-          command[2] = name;
-          command[3] = "--peer-urls=" + peerUrl;
-          System.arraycopy(flags, 0, command, 4, flags.length);
-          assertThat(repeat(ctl(asked), UNHEALTHY, command))
-              .contains("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
-        });
+    return cluster.addMember((name, peerUrl) -> {
+      String[] command = new String[4 + flags.length];
+      command[0] = "member";
+      command[1] = "add";
+      command[2] = name;
+      command[3] = "--peer-urls=" + peerUrl;
+      System.arraycopy(flags, 0, command, 4, flags.length);
+      assertThat(repeat(ctl(asked), UNHEALTHY, command))
+          .contains("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
+    });
   }
 
   /** A learner refuses calls until it has applied its own promotion. */

@@ -48,12 +48,9 @@ class ProxyProcessIT {
         assertThat(seen).containsExactly("k1", "k2", "k3");
         assertThat(client.leases().keepAliveOnce(lease).join().exists()).isTrue();
         RealEtcd.find()
-            .ifPresent(
-                etcd ->
-                    assertThat(
-                            new Etcdctl(etcd, URI.create("http://" + address))
-                                .out("member", "list"))
-                        .contains(address));
+            .ifPresent(etcd ->
+                assertThat(new Etcdctl(etcd, URI.create("http://" + address)).out("member", "list"))
+                    .contains(address));
         assertThat(next.stop(PATIENCE).exitCode()).isZero();
       }
     }

@@ -77,12 +77,9 @@ class ReleasedRefusalIT {
             () -> third.output().contains("the cluster has version 99"),
             third::output);
         third.kill();
-        assertThatThrownBy(
-                () ->
-                    cluster.addMember(
-                        (name, url) ->
-                            succeeds(
-                                ctl, "member", "add", name, "--learner", "--peer-urls=" + url)))
+        assertThatThrownBy(() ->
+                cluster.addMember((name, url) ->
+                    succeeds(ctl, "member", "add", name, "--learner", "--peer-urls=" + url)))
             .hasMessageContainingAll("exited with code 1", "the cluster has version 99");
         succeeds(ctl, "put", "a", "3");
       }

@@ -103,9 +103,8 @@ final class SoakRoute implements AutoCloseable {
             .build();
     return HTTP.sendAsync(post, HttpResponse.BodyHandlers.ofString())
         .orTimeout(DEADLINE.toSeconds(), TimeUnit.SECONDS)
-        .handle(
-            (response, failure) ->
-                failure == null ? status(response) : Status.UNAVAILABLE.withCause(failure));
+        .handle((response, failure) ->
+            failure == null ? status(response) : Status.UNAVAILABLE.withCause(failure));
   }
 
   static String json(Message request) {

@@ -109,10 +109,9 @@ final class TimersFixture {
             2,
             (partition, hold) -> {
               var unused =
-                  hold.checkpointOrConvert(
-                      (to, count, earlier) ->
-                          Optional.ofNullable(earlier.get(0))
-                              .map(old -> old.concat(Bytes.of(" for " + to))));
+                  hold.checkpointOrConvert((to, count, earlier) ->
+                      Optional.ofNullable(earlier.get(0))
+                          .map(old -> old.concat(Bytes.of(" for " + to))));
               SharedWorkFixture.reportAndBlock(converted);
             });
     converted.await();

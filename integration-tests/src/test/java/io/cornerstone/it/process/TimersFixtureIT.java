@@ -65,11 +65,10 @@ class TimersFixtureIT {
     coordinator =
         Coordinator.of(
             client,
-            CoordinatorOptions.DEFAULT.withInterceptor(
-                work -> {
-                  work.traceParent().ifPresent(traceOfItem::complete);
-                  work.proceed();
-                }));
+            CoordinatorOptions.DEFAULT.withInterceptor(work -> {
+              work.traceParent().ifPresent(traceOfItem::complete);
+              work.proceed();
+            }));
   }
 
   @AfterParameterizedClassInvocation

@@ -30,10 +30,9 @@ class TlsToolsIT {
             .withBackend(new Backend.InJvm())
             .withTls()
             .withClient(client -> client.withTls(CLIENT))
-            .withServer(
-                config ->
-                    config.withClientTls(
-                        config.clientTls().withTrustedCa(TestCertificates.trustedCa()))));
+            .withServer(config ->
+                config.withClientTls(
+                    config.clientTls().withTrustedCa(TestCertificates.trustedCa()))));
   }
 
   @AfterAll

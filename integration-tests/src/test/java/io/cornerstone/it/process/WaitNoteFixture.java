@@ -25,15 +25,14 @@ final class WaitNoteFixture {
         Coordinator.of(instance.newClient(), CoordinatorOptions.DEFAULT.withSessionTtl(DAY));
     Thread main = Thread.currentThread();
     Thread killer =
-        new Thread(
-            () -> {
-              try {
-                InstanceFixture.awaitKey(coordinator.client(), "inner!about/waits-");
-                Runtime.getRuntime().halt(0); // Closing would delete the keys of the session.
-              } finally {
-                main.interrupt();
-              }
-            });
+        new Thread(() -> {
+          try {
+            InstanceFixture.awaitKey(coordinator.client(), "inner!about/waits-");
+            Runtime.getRuntime().halt(0); // Closing would delete the keys of the session.
+          } finally {
+            main.interrupt();
+          }
+        });
     coordinator.lock("outer").acquire(DAY);
     new Mutex(coordinator.sessions().current().orElseThrow(), "inner").acquire().join();
     killer.start();

@@ -131,10 +131,9 @@ class KnownDefectsIT extends ProxyFixture {
     chain.link().heal();
 
     assertThat(old)
-        .allSatisfy(
-            stream ->
-                assertThat(stream.take())
-                    .matches(end -> end.getCanceled() && end.getCompactRevision() == 3));
+        .allSatisfy(stream ->
+            assertThat(stream.take())
+                .matches(end -> end.getCanceled() && end.getCompactRevision() == 3));
     assertThat(eventsUntil(unaffected, 3)).hasSize(1);
     var newcomer = chain.client().watch(range("a", ""));
     assertThat(eventsUntil(newcomer, chain.direct().put("a", "at 4"))).hasSize(1);

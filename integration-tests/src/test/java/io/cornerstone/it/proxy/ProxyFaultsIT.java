@@ -38,13 +38,12 @@ class ProxyFaultsIT extends ProxyFixture {
       TestMember upstream = awaitUpstream(cluster);
       var puts =
           IntStream.range(0, 100)
-              .mapToObj(
-                  i ->
-                      writer
-                          .kv()
-                          .withTimeout(Duration.ofSeconds(1))
-                          .put("k" + i, "")
-                          .handle((result, failure) -> true))
+              .mapToObj(i ->
+                  writer
+                      .kv()
+                      .withTimeout(Duration.ofSeconds(1))
+                      .put("k" + i, "")
+                      .handle((result, failure) -> true))
               .toList();
       puts.get(kill % 10).join();
       upstream.kill();
@@ -133,9 +132,8 @@ class ProxyFaultsIT extends ProxyFixture {
         () -> {
           watched.clear();
           cluster.members().stream()
-              .filter(
-                  member ->
-                      Proxies.metric(member.endpoint(), "etcd_debugging_mvcc_watcher_total") > 0)
+              .filter(member ->
+                  Proxies.metric(member.endpoint(), "etcd_debugging_mvcc_watcher_total") > 0)
               .forEach(watched::add);
           return watched.size() == 1;
         });

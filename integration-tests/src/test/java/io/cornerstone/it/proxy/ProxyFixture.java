@@ -69,11 +69,10 @@ abstract class ProxyFixture {
 
   final GrpcProxy proxy(ProxyConfig config) {
     GrpcProxy proxy = Proxies.start(config);
-    closing(
-        () -> {
-          proxy.close();
-          proxy.stopped().join(); // Reports internal errors.
-        });
+    closing(() -> {
+      proxy.close();
+      proxy.stopped().join(); // Reports internal errors.
+    });
     return proxy;
   }
 

@@ -124,9 +124,8 @@ class ProxyIT extends ProxyFixture {
     Duration often = Duration.ofMillis(100);
     Chain byMember =
         chain(
-            ONE.withServer(
-                server ->
-                    server.withMaintenance(server.maintenance().withWatchProgressInterval(often))),
+            ONE.withServer(server ->
+                server.withMaintenance(server.maintenance().withWatchProgressInterval(often))),
             CACHING);
     for (Chain chain : List.of(byMember, chain(ONE, CACHING.withProgressInterval(often)))) {
       var silent = chain.client().watch(range("a", "c"));

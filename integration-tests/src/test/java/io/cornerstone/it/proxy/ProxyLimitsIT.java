@@ -202,12 +202,11 @@ class ProxyLimitsIT extends ProxyFixture {
   void theProxysOwnAddressIsRefusedAsAnEndpoint(String host) {
     int port = TestPorts.some(1).get(0);
 
-    assertThatThrownBy(
-            () ->
-                proxy(
-                    CACHING
-                        .withListenAddress("127.0.0.1:" + port)
-                        .withEndpoints(List.of(host + ":" + port))))
+    assertThatThrownBy(() ->
+            proxy(
+                CACHING
+                    .withListenAddress("127.0.0.1:" + port)
+                    .withEndpoints(List.of(host + ":" + port))))
         .hasMessageEndingWith(host + ":" + port + " is the address of the proxy itself");
   }
 

@@ -165,11 +165,8 @@ class RandomWatchersIT extends ProxyFixture {
         List<Event> expected =
             history.stream()
                 .filter(watcher::wants)
-                .map(
-                    event ->
-                        watcher.request.getPrevKv()
-                            ? event
-                            : event.toBuilder().clearPrevKv().build())
+                .map(event ->
+                    watcher.request.getPrevKv() ? event : event.toBuilder().clearPrevKv().build())
                 .toList();
         while (watcher.events.size() < expected.size()) {
           record(raw.take());

@@ -119,10 +119,9 @@ class ScriptedMemberIT extends ProxyFixture {
     RawClient client = start(CACHING);
     assertThatThrownBy(() -> client.with("note", "hello").compact(1))
         .hasMessage("DATA_LOSS: echo")
-        .satisfies(
-            failure ->
-                assertThat(requireNonNull(Status.trailersFromThrowable(failure)).get(NOTE))
-                    .isEqualTo("hello"));
+        .satisfies(failure ->
+            assertThat(requireNonNull(Status.trailersFromThrowable(failure)).get(NOTE))
+                .isEqualTo("hello"));
 
     Future<?> put =
         KVGrpc.newFutureStub(client.channel())

@@ -97,14 +97,12 @@ class BlockedBodiesIT {
             all(
                 3,
                 i ->
-                    stm.run(
-                        tx ->
-                            tx.get("first")
-                                .thenCompose(
-                                    first -> {
-                                      stm.run(inner -> increment(inner, "inner")).join();
-                                      return increment(tx, "outer");
-                                    }))))
+                    stm.run(tx ->
+                        tx.get("first")
+                            .thenCompose(first -> {
+                              stm.run(inner -> increment(inner, "inner")).join();
+                              return increment(tx, "outer");
+                            }))))
         .containsExactlyInAnyOrder(1L, 2L, 3L);
   }
 
@@ -120,11 +118,10 @@ class BlockedBodiesIT {
     CompletableFuture<Long> first =
         tx.get("a").thenApplyAsync(a -> tx.get("c").thenCompose(c -> secondHasBegun).join() + 1);
     return tx.get("b")
-        .thenApplyAsync(
-            b -> {
-              secondHasBegun.complete(1L);
-              return first.join() + 1;
-            });
+        .thenApplyAsync(b -> {
+          secondHasBegun.complete(1L);
+          return first.join() + 1;
+        });
   }
 
   @Test
@@ -132,15 +129,14 @@ class BlockedBodiesIT {
     Callable<Boolean> call =
         () ->
             Stm.of(client)
-                .call(
-                    tx -> {
-                      boolean isRetry = tx.get("claim").isPresent();
-                      if (!isRetry) {
-                        client.kv().put("claim", "theirs").join();
-                      }
-                      tx.put("claim", "mine");
-                      return isRetry;
-                    });
+                .call(tx -> {
+                  boolean isRetry = tx.get("claim").isPresent();
+                  if (!isRetry) {
+                    client.kv().put("claim", "theirs").join();
+                  }
+                  tx.put("claim", "mine");
+                  return isRetry;
+                });
     assertThat(onlyThread.submit(call).get()).isTrue();
   }
 

@@ -79,11 +79,10 @@ abstract class StmContract extends StmRequestsContract {
     int to = (from + 1 + random.nextInt(ACCOUNTS - 1)) % ACCOUNTS;
     long amount = 1 + random.nextInt(20);
     return stm.run(tx -> transfer(tx, account(from), account(to), amount))
-        .thenCompose(
-            done -> {
-              assertThat(done.isCommitted()).isTrue();
-              return transfers(stm, random, left - 1, attempts + done.attempts());
-            });
+        .thenCompose(done -> {
+          assertThat(done.isCommitted()).isTrue();
+          return transfers(stm, random, left - 1, attempts + done.attempts());
+        });
   }
 
   private static CompletableFuture<Long> transfer(
@@ -104,14 +103,12 @@ abstract class StmContract extends StmRequestsContract {
 
   private static long audit(Stm stm) {
     return await(
-            stm.run(
-                tx ->
-                    tx.range(KeyRange.prefix("account/"))
-                        .thenApply(
-                            entries ->
-                                entries.stream()
-                                    .mapToLong(entry -> Codec.DECIMAL.decode(entry.value()))
-                                    .sum())))
+            stm.run(tx ->
+                tx.range(KeyRange.prefix("account/"))
+                    .thenApply(entries ->
+                        entries.stream()
+                            .mapToLong(entry -> Codec.DECIMAL.decode(entry.value()))
+                            .sum())))
         .value()
         .orElseThrow();
   }
@@ -127,17 +124,14 @@ abstract class StmContract extends StmRequestsContract {
     AtomicInteger runs = new AtomicInteger();
     StmResult<Boolean> result =
         await(
-            stm.run(
-                tx ->
-                    both(tx)
-                        .thenCompose(
-                            sum ->
-                                runs.getAndIncrement() > 0
-                                    ? CompletableFuture.completedFuture(sum)
-                                    : stm.run(
-                                            other -> both(other).thenApply(s -> take(other, Y, s)))
-                                        .thenApply(done -> sum))
-                        .thenApply(sum -> take(tx, X, sum))));
+            stm.run(tx ->
+                both(tx)
+                    .thenCompose(sum ->
+                        runs.getAndIncrement() > 0
+                            ? CompletableFuture.completedFuture(sum)
+                            : stm.run(other -> both(other).thenApply(s -> take(other, Y, s)))
+                                .thenApply(done -> sum))
+                    .thenApply(sum -> take(tx, X, sum))));
     assertThat(result.attempts()).isEqualTo(runs.get());
     return result;
   }
@@ -177,19 +171,16 @@ abstract class StmContract extends StmRequestsContract {
     return await(
         Stm.of(target().client())
             .withIsolation(isolation)
-            .run(
-                tx ->
-                    tx.range(PAGES)
-                        .thenCompose(
-                            pages ->
-                                runs.getAndIncrement() > 0
-                                    ? CompletableFuture.completedFuture(pages)
-                                    : meanwhile.get().thenApply(done -> pages))
-                        .thenApply(
-                            pages -> {
-                              tx.put(COUNT, (long) pages.size());
-                              return (long) pages.size();
-                            })));
+            .run(tx ->
+                tx.range(PAGES)
+                    .thenCompose(pages ->
+                        runs.getAndIncrement() > 0
+                            ? CompletableFuture.completedFuture(pages)
+                            : meanwhile.get().thenApply(done -> pages))
+                    .thenApply(pages -> {
+                      tx.put(COUNT, (long) pages.size());
+                      return (long) pages.size();
+                    })));
   }
 
   private CompletableFuture<?> insert() {
@@ -257,22 +248,19 @@ abstract class StmContract extends StmRequestsContract {
         await(
             Stm.of(target().client())
                 .withIsolation(Isolation.READ_COMMITTED)
-                .run(
-                    tx ->
-                        tx.get(X)
-                            .thenCompose(
-                                x ->
-                                    target()
-                                        .client()
-                                        .kv()
-                                        .put(X.key(), Bytes.of("10"))
-                                        .thenApply(done -> x.orElseThrow()))
-                            .thenApply(
-                                x -> {
-                                  runs.incrementAndGet();
-                                  tx.put(X, x + 1);
-                                  return x + 1;
-                                })));
+                .run(tx ->
+                    tx.get(X)
+                        .thenCompose(x ->
+                            target()
+                                .client()
+                                .kv()
+                                .put(X.key(), Bytes.of("10"))
+                                .thenApply(done -> x.orElseThrow()))
+                        .thenApply(x -> {
+                          runs.incrementAndGet();
+                          tx.put(X, x + 1);
+                          return x + 1;
+                        })));
     assertThat(result.attempts()).isEqualTo(1);
     assertThat(runs).hasValue(1);
     assertThat(valueOf("x")).isEqualTo("2");
@@ -284,15 +272,13 @@ abstract class StmContract extends StmRequestsContract {
     CompletableFuture<StmResult<Long>> run =
         Stm.of(target().client())
             .withOptions(StmOptions.DEFAULT.withAttemptsMax(3))
-            .run(
-                tx ->
-                    tx.get(X)
-                        .thenCompose(x -> target().client().kv().put(X.key(), Bytes.of("10")))
-                        .thenApply(
-                            put -> {
-                              tx.put(X, 0L);
-                              return put.revision();
-                            }));
+            .run(tx ->
+                tx.get(X)
+                    .thenCompose(x -> target().client().kv().put(X.key(), Bytes.of("10")))
+                    .thenApply(put -> {
+                      tx.put(X, 0L);
+                      return put.revision();
+                    }));
     assertThatThrownBy(run::join)
         .cause()
         .isInstanceOf(ContendedException.class)
@@ -308,16 +294,14 @@ abstract class StmContract extends StmRequestsContract {
     StmResult<Long> result =
         await(
             Stm.of(target().client())
-                .run(
-                    tx ->
-                        tx.get(X)
-                            .thenCompose(
-                                x ->
-                                    runs.getAndIncrement() > 0
-                                        ? CompletableFuture.completedFuture(x)
-                                        : putAndCompact().thenApply(done -> x))
-                            .thenCompose(x -> tx.get(Y))
-                            .thenApply(y -> y.orElseThrow())));
+                .run(tx ->
+                    tx.get(X)
+                        .thenCompose(x ->
+                            runs.getAndIncrement() > 0
+                                ? CompletableFuture.completedFuture(x)
+                                : putAndCompact().thenApply(done -> x))
+                        .thenCompose(x -> tx.get(Y))
+                        .thenApply(y -> y.orElseThrow())));
     assertThat(result.value()).contains(3L);
     assertThat(result.attempts()).isEqualTo(2);
   }
@@ -337,16 +321,14 @@ abstract class StmContract extends StmRequestsContract {
     StmPlan<Integer> plan =
         await(
             Stm.of(target().client())
-                .dryRun(
-                    tx ->
-                        tx.get(X)
-                            .thenCompose(x -> tx.range(PAGES))
-                            .thenApply(
-                                pages -> {
-                                  tx.put(Y, 5L);
-                                  tx.delete(X);
-                                  return pages.size();
-                                })));
+                .dryRun(tx ->
+                    tx.get(X)
+                        .thenCompose(x -> tx.range(PAGES))
+                        .thenApply(pages -> {
+                          tx.put(Y, 5L);
+                          tx.delete(X);
+                          return pages.size();
+                        })));
     long head = plan.snapshot();
     assertThat(plan.result()).isEqualTo(3);
     assertThat(plan.ops()).containsExactly(Op.delete(X.key()), Op.put("y", "5"));
@@ -368,13 +350,12 @@ abstract class StmContract extends StmRequestsContract {
     StmResult<List<String>> result =
         await(
             Stm.of(target().client())
-                .run(
-                    tx -> {
-                      tx.delete(Bytes.of("p/0"));
-                      tx.put(Bytes.of("p/1"), Bytes.of("mine"));
-                      tx.put(Bytes.of("p/9"), Bytes.of("new"));
-                      return tx.range(PAGES).thenApply(StmContract::texts);
-                    }));
+                .run(tx -> {
+                  tx.delete(Bytes.of("p/0"));
+                  tx.put(Bytes.of("p/1"), Bytes.of("mine"));
+                  tx.put(Bytes.of("p/9"), Bytes.of("new"));
+                  return tx.range(PAGES).thenApply(StmContract::texts);
+                }));
     assertThat(result.value().orElseThrow()).containsExactly("p/1=mine", "p/2=page", "p/9=new");
     assertThat(texts(entries())).containsExactly("p/1=mine", "p/2=page", "p/9=new");
   }
@@ -383,23 +364,21 @@ abstract class StmContract extends StmRequestsContract {
   void aBodyThatFailsWritesNothing() {
     CompletableFuture<StmResult<Long>> run =
         Stm.of(target().client())
-            .run(
-                tx -> {
-                  tx.put(X, 1L);
-                  throw new IllegalArgumentException("no");
-                });
+            .run(tx -> {
+              tx.put(X, 1L);
+              throw new IllegalArgumentException("no");
+            });
     assertThatThrownBy(run::join)
         .isInstanceOf(CompletionException.class)
         .hasCauseInstanceOf(IllegalArgumentException.class);
     StmResult<String> discarded =
         await(
             Stm.of(target().client())
-                .run(
-                    tx -> {
-                      tx.put(X, 1L);
-                      tx.discardWrites();
-                      return CompletableFuture.completedFuture("nothing");
-                    }));
+                .run(tx -> {
+                  tx.put(X, 1L);
+                  tx.discardWrites();
+                  return CompletableFuture.completedFuture("nothing");
+                }));
     assertThat(discarded.value()).contains("nothing");
     assertThat(valueOf("x")).isEmpty();
   }
@@ -434,21 +413,18 @@ abstract class StmContract extends StmRequestsContract {
               }
               commits.incrementAndGet();
               CompletableFuture<?> done = (CompletableFuture<?>) call.proceed();
-              return done.thenCompose(
-                  answer ->
-                      CompletableFuture.failedFuture(
-                          new IndeterminateException(StatusCode.UNAVAILABLE, null, "cut")));
+              return done.thenCompose(answer ->
+                  CompletableFuture.failedFuture(
+                      new IndeterminateException(StatusCode.UNAVAILABLE, null, "cut")));
             });
     CompletableFuture<StmResult<Long>> run =
         Stm.of(losesReplies)
-            .run(
-                tx ->
-                    tx.get(X)
-                        .thenApply(
-                            x -> {
-                              tx.put(X, x.orElseThrow() + 1);
-                              return x.orElseThrow();
-                            }));
+            .run(tx ->
+                tx.get(X)
+                    .thenApply(x -> {
+                      tx.put(X, x.orElseThrow() + 1);
+                      return x.orElseThrow();
+                    }));
     assertThatThrownBy(run::join).hasCauseInstanceOf(IndeterminateException.class);
     assertThat(commits).hasValue(1);
     assertThat(valueOf("x")).isEqualTo("2");

@@ -70,11 +70,10 @@ abstract class StmRequestsContract {
     StmResult<List<Optional<Object>>> result =
         await(
             Stm.of(target().client())
-                .run(
-                    tx -> {
-                      tx.put(KEYS.get(0), "mine");
-                      return tx.getAll(List.of(number, KEYS.get(0), KEYS.get(1), number));
-                    }));
+                .run(tx -> {
+                  tx.put(KEYS.get(0), "mine");
+                  return tx.getAll(List.of(number, KEYS.get(0), KEYS.get(1), number));
+                }));
     assertThat(result.orElseThrow())
         .map(value -> value.orElse("none"))
         .containsExactly(7L, "mine", "none", 7L);
@@ -86,14 +85,13 @@ abstract class StmRequestsContract {
     Thread caller = Thread.currentThread();
     List<Optional<String>> values =
         Stm.of(target().client())
-            .call(
-                tx -> {
-                  assertThat(Thread.currentThread()).isSameAs(caller);
-                  if (tx.range(KeyRange.prefix("k/")).isEmpty()) {
-                    await(kv.compact(await(kv.put("k/0", "new")).revision()));
-                  }
-                  return tx.getAll(KEYS);
-                });
+            .call(tx -> {
+              assertThat(Thread.currentThread()).isSameAs(caller);
+              if (tx.range(KeyRange.prefix("k/")).isEmpty()) {
+                await(kv.compact(await(kv.put("k/0", "new")).revision()));
+              }
+              return tx.getAll(KEYS);
+            });
     assertThat(values.get(0)).contains("new");
   }
 
@@ -106,15 +104,14 @@ abstract class StmRequestsContract {
       await(client.kv().put(key, "old", PutOptions.DEFAULT.withLease(lease)));
     }
     Stm.of(client)
-        .call(
-            tx -> {
-              tx.getAll(KEYS.subList(0, readsFirst ? 5 : 0));
-              tx.put("k/0", "new");
-              tx.delete("k/2");
-              tx.put(Bytes.of("k/4"), Bytes.EMPTY, lease);
-              KEYS.subList(1, 5).forEach(key -> tx.putKeepingLease(key, "new"));
-              return true;
-            });
+        .call(tx -> {
+          tx.getAll(KEYS.subList(0, readsFirst ? 5 : 0));
+          tx.put("k/0", "new");
+          tx.delete("k/2");
+          tx.put(Bytes.of("k/4"), Bytes.EMPTY, lease);
+          KEYS.subList(1, 5).forEach(key -> tx.putKeepingLease(key, "new"));
+          return true;
+        });
     assertThat(await(client.kv().get(KeyRange.prefix("k/"))).kvs())
         .allMatch(kv -> kv.value().utf8().equals("new"))
         .map(KeyValue::lease)

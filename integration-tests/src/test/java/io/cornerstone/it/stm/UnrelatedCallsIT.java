@@ -106,23 +106,21 @@ class UnrelatedCallsIT {
       throws InterruptedException {
     Thread thread = Thread.currentThread();
     AtomicReference<Thread> innerThread = new AtomicReference<>();
-    stm.call(
-        tx -> {
-          start.accept(() -> innerThread.set(put(key)));
-          tx.discardWrites();
-          return true;
-        });
+    stm.call(tx -> {
+      start.accept(() -> innerThread.set(put(key)));
+      tx.discardWrites();
+      return true;
+    });
     assertThat(innerThread).hasValue(thread);
     return await(client.kv().get(key)).first().isPresent();
   }
 
   private static Thread put(String key) {
     try {
-      return stm.call(
-          tx -> {
-            tx.put(key, "");
-            return Thread.currentThread();
-          });
+      return stm.call(tx -> {
+        tx.put(key, "");
+        return Thread.currentThread();
+      });
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -104,22 +104,20 @@ class QuietClientSimulationTest {
 
   @Test
   void anOldServerIsAskedOnlyForPeriodicNotifications() {
-    assertNoProgressRequest(
-        message ->
-            message instanceof StatusResponse status
-                ? status.toBuilder().setVersion("3.5.12").build()
-                : message);
+    assertNoProgressRequest(message ->
+        message instanceof StatusResponse status
+            ? status.toBuilder().setVersion("3.5.12").build()
+            : message);
   }
 
   @Test
   void aProxyThatChoosesTheIdsIsAskedOnlyForPeriodicNotifications() {
-    assertNoProgressRequest(
-        message ->
-            message instanceof WatchRequest request && request.hasCreateRequest()
-                ? request.toBuilder()
-                    .setCreateRequest(request.getCreateRequest().toBuilder().clearWatchId())
-                    .build()
-                : message);
+    assertNoProgressRequest(message ->
+        message instanceof WatchRequest request && request.hasCreateRequest()
+            ? request.toBuilder()
+                .setCreateRequest(request.getCreateRequest().toBuilder().clearWatchId())
+                .build()
+            : message);
   }
 
   private static void assertNoProgressRequest(UnaryOperator<Object> server) {

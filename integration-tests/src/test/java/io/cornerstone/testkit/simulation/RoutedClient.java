@@ -123,13 +123,12 @@ final class RoutedClient implements Network, Names {
     }
     SimulatedMember next =
         members.stream()
-            .filter(
-                member ->
-                    switch (route) {
-                      case LIST, DNS -> member.endpoint().equals(address);
-                      case NAME -> member.isRunning();
-                      case ROUND_ROBIN, RANDOM -> true;
-                    })
+            .filter(member ->
+                switch (route) {
+                  case LIST, DNS -> member.endpoint().equals(address);
+                  case NAME -> member.isRunning();
+                  case ROUND_ROBIN, RANDOM -> true;
+                })
             .findFirst()
             .orElse(members.get(0));
     Collections.rotate(

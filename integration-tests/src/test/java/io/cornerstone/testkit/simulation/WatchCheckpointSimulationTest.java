@@ -98,12 +98,11 @@ class WatchCheckpointSimulationTest {
     List<Long> checkpoints = new ArrayList<>();
     CompletableFuture<Watcher> self = new CompletableFuture<>();
     self.complete(
-        watch.listen(
-            event -> {
-              seen.add(event.key().utf8());
-              self.join().close();
-              checkpoints.add(self.join().nextRevision());
-            }));
+        watch.listen(event -> {
+          seen.add(event.key().utf8());
+          self.join().close();
+          checkpoints.add(self.join().nextRevision());
+        }));
     world.await(self.join().ended());
     assertThat(seen).containsExactly(keys);
     assertThat(checkpoints).containsOnly(self.join().nextRevision());

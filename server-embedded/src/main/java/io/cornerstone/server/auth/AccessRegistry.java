@@ -214,14 +214,13 @@ public final class AccessRegistry {
     final Map<String, Role> roles = new HashMap<>(state.roles());
     roles.put(name, role);
     final Map<String, Account> accounts = new HashMap<>(state.accounts());
-    accounts.replaceAll(
-        (user, account) ->
-            account.user().getRolesList().contains(name)
-                ? new Account(
-                    account.user(),
-                    account.credentialsSince(),
-                    AccessStore.rights(account.user(), roles))
-                : account);
+    accounts.replaceAll((user, account) ->
+        account.user().getRolesList().contains(name)
+            ? new Account(
+                account.user(),
+                account.credentialsSince(),
+                AccessStore.rights(account.user(), roles))
+            : account);
     publish(accounts, roles);
   }
 

@@ -210,10 +210,9 @@ public final class ClientPorts {
         };
     http.set(new Lazy<>(() -> withReadiness.apply(forClients(member, clientRules(config)))));
     metricsHttp.set(
-        new Lazy<>(
-            () ->
-                withReadiness.apply(
-                    HttpServices.metricsAlone(member, instruments, metricsRules(config)))));
+        new Lazy<>(() ->
+            withReadiness.apply(
+                HttpServices.metricsAlone(member, instruments, metricsRules(config)))));
     metrics.open();
   }
 

@@ -246,22 +246,20 @@ public final class ServerRun {
 
   /** Transfers the leadership, completes the calls in progress, and stops. Idempotent. */
   public void close() {
-    end(
-        () -> {
-          Drain.run(config, member, clientPorts);
-          member.close(); // Before the listeners, so that waiting callers get the reason.
-        });
+    end(() -> {
+      Drain.run(config, member, clientPorts);
+      member.close(); // Before the listeners, so that waiting callers get the reason.
+    });
   }
 
   /** Stops like a crash of the process: nothing is flushed or answered. Idempotent. */
   public void kill() {
-    end(
-        () -> {
-          loops.dropConnections(); // First, so that no caller gets an answer.
-          clientPorts.local().close();
-          closePorts();
-          member.kill();
-        });
+    end(() -> {
+      loops.dropConnections(); // First, so that no caller gets an answer.
+      clientPorts.local().close();
+      closePorts();
+      member.kill();
+    });
   }
 
   private void begin() {

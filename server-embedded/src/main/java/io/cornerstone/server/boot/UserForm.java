@@ -48,13 +48,12 @@ public final class UserForm {
     return ServerAccess.get()
         .settingNames(clients)
         .<SettingNames>map(names -> names::apply)
-        .orElse(
-            flag ->
-                switch (flag) {
-                  case "trusted-ca-file" -> "clientTls." + caCall(clients);
-                  case "peer-trusted-ca-file" -> "peerTls." + caCall(peers);
-                  default -> JAVA_CALLS.getOrDefault(flag, flag);
-                });
+        .orElse(flag ->
+            switch (flag) {
+              case "trusted-ca-file" -> "clientTls." + caCall(clients);
+              case "peer-trusted-ca-file" -> "peerTls." + caCall(peers);
+              default -> JAVA_CALLS.getOrDefault(flag, flag);
+            });
   }
 
   private static String caCall(TlsConfig tls) {

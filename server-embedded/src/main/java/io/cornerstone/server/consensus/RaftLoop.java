@@ -178,13 +178,11 @@ public final class RaftLoop {
 
   /** Starts the loop and its ticks. */
   public void start() {
-    executor.execute(
-        () ->
-            failStop.run(
-                () -> {
-                  firstElection.start();
-                  work();
-                }));
+    executor.execute(() ->
+        failStop.run(() -> {
+          firstElection.start();
+          work();
+        }));
     scheduleTick();
   }
 
@@ -238,13 +236,12 @@ public final class RaftLoop {
 
   /** Proposes a command if this member is still the leader of {@code term}. Any thread. */
   private void proposeAsLeader(ByteString command, long term) {
-    inbox.task(
-        () -> {
-          final RaftStatus now = core.status();
-          if (now.role() == Role.LEADER && now.term() == term) {
-            core.propose(List.of(command));
-          }
-        });
+    inbox.task(() -> {
+      final RaftStatus now = core.status();
+      if (now.role() == Role.LEADER && now.term() == term) {
+        core.propose(List.of(command));
+      }
+    });
   }
 
   /** Any thread. */
@@ -265,11 +262,10 @@ public final class RaftLoop {
   }
 
   private void configApplied(long index, UnaryOperator<ClusterConfig> next, Runnable answer) {
-    inbox.task(
-        () -> {
-          core.applyConfig(index, next.apply(core.config()));
-          answer.run();
-        });
+    inbox.task(() -> {
+      core.applyConfig(index, next.apply(core.config()));
+      answer.run();
+    });
   }
 
   /** Any thread. */
@@ -303,11 +299,10 @@ public final class RaftLoop {
    */
   public CompletableFuture<Void> offer(ReceivedSnapshot snapshot) {
     final CompletableFuture<Void> done = new CompletableFuture<>();
-    inbox.task(
-        () -> {
-          installer.offer(snapshot, () -> failStop.run(this::work));
-          done.complete(null);
-        });
+    inbox.task(() -> {
+      installer.offer(snapshot, () -> failStop.run(this::work));
+      done.complete(null);
+    });
     return done;
   }
 
@@ -318,19 +313,18 @@ public final class RaftLoop {
 
   private void turn() {
     inbox.turnBegins();
-    failStop.run(
-        () -> {
-          inbox.runTasks();
-          for (Inbox.Received received : inbox.takeMessages()) {
-            failOver.heard(received.from());
-            if (stalls.admits(received.message())) {
-              relay.step(core, received.from(), received.message());
-            }
-          }
-          proposals.add(inbox.takeProposals());
-          reads.add(inbox.takeReads());
-          work();
-        });
+    failStop.run(() -> {
+      inbox.runTasks();
+      for (Inbox.Received received : inbox.takeMessages()) {
+        failOver.heard(received.from());
+        if (stalls.admits(received.message())) {
+          relay.step(core, received.from(), received.message());
+        }
+      }
+      proposals.add(inbox.takeProposals());
+      reads.add(inbox.takeReads());
+      work();
+    });
   }
 
   /**

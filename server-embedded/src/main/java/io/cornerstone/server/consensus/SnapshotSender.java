@@ -81,19 +81,18 @@ final class SnapshotSender {
         meta.last().index());
     final CompletableFuture<Void> sent = peers.sendSnapshot(follower, term, snapshot);
     var unused = transfer.aborted().thenRun(() -> sent.cancel(false));
-    sent.whenComplete(
-        (stored, failure) -> {
-          if (failure != null) {
-            log.warn(
-                "snapshot not delivered: follower={} reason={}",
-                Long.toHexString(follower),
-                failure.toString());
-          }
-          if (failure instanceof DamagedStoreException damage) {
-            apply.execute(() -> stopFor(damage));
-          }
-          onSent.sent(follower, meta, failure == null);
-        });
+    sent.whenComplete((stored, failure) -> {
+      if (failure != null) {
+        log.warn(
+            "snapshot not delivered: follower={} reason={}",
+            Long.toHexString(follower),
+            failure.toString());
+      }
+      if (failure instanceof DamagedStoreException damage) {
+        apply.execute(() -> stopFor(damage));
+      }
+      onSent.sent(follower, meta, failure == null);
+    });
   }
 
   /** Stops this member, since it cannot read its own data. */

@@ -52,22 +52,20 @@ final class StallLog {
     if (nowNanos - nextNanos >= 0) {
       nextNanos = nowNanos + pauseNanos;
       pauseNanos = Math.min(2 * pauseNanos, PAUSE_NANOS_MAX);
-      background.execute(
-          () ->
-              log.warn(
-                  "member is stalled, {}: member={} waited={}ms",
-                  stall.cause().text(),
-                  member,
-                  stall.waited().toMillis()));
+      background.execute(() ->
+          log.warn(
+              "member is stalled, {}: member={} waited={}ms",
+              stall.cause().text(),
+              member,
+              stall.waited().toMillis()));
     }
     if (stall.isWithdrawn() && !isWithdrawalLogged) {
       isWithdrawalLogged = true;
-      background.execute(
-          () ->
-              log.warn(
-                  "stalled member leaves its clients and the leadership to the other voters:"
-                      + " member={}",
-                  member));
+      background.execute(() ->
+          log.warn(
+              "stalled member leaves its clients and the leadership to the other voters:"
+                  + " member={}",
+              member));
     }
   }
 }

@@ -244,12 +244,11 @@ public final class DataDirectory implements AutoCloseable {
     final Path store =
         stores
             .mostAdvanced()
-            .orElseThrow(
-                () ->
-                    new IOException(
-                        "data directory "
-                            + dataDir
-                            + " has a write-ahead log but no store: it is damaged"));
+            .orElseThrow(() ->
+                new IOException(
+                    "data directory "
+                        + dataDir
+                        + " has a write-ahead log but no store: it is damaged"));
     final Wal.Recovered recovered = Wal.open(disk, walPath, walOptions);
     try {
       return reconcile(recovered, stores.open(store));

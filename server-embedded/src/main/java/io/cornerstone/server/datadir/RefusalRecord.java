@@ -51,10 +51,9 @@ public final class RefusalRecord {
       disk.syncDirectory(folder); // Also for a known id: a killed process may not have synced.
       return new RefusedStartException(names -> refusal.message(names) + ". " + wayOut());
     } catch (IOException e) {
-      return new RefusedStartException(
-          names ->
-              "%s. The refusal could not be recorded, so stop restarting this member: %s"
-                  .formatted(refusal.message(names), e.getMessage()));
+      return new RefusedStartException(names ->
+          "%s. The refusal could not be recorded, so stop restarting this member: %s"
+              .formatted(refusal.message(names), e.getMessage()));
     }
   }
 

@@ -64,15 +64,14 @@ public final class SnapshotReceiver {
   /** Closes a store that is not in use, and deletes its files. Any thread. */
   private void discard(StateMachine stateMachine) {
     stateMachine.engine().abort();
-    executor.execute(
-        () -> {
-          try {
-            directory.stores().delete(stateMachine.directory());
-          } catch (IOException e) {
-            // The files take space until the next start, which deletes them.
-            log.warn("old store could not be deleted: {}", stateMachine.directory(), e);
-          }
-        });
+    executor.execute(() -> {
+      try {
+        directory.stores().delete(stateMachine.directory());
+      } catch (IOException e) {
+        // The files take space until the next start, which deletes them.
+        log.warn("old store could not be deleted: {}", stateMachine.directory(), e);
+      }
+    });
   }
 
   /** A step of work on the snapshot thread. */
@@ -82,14 +81,13 @@ public final class SnapshotReceiver {
 
   private <T> CompletableFuture<T> onExecutor(Step<T> step) {
     final CompletableFuture<T> result = new CompletableFuture<>();
-    executor.execute(
-        () -> {
-          try {
-            result.complete(step.run());
-          } catch (IOException | RuntimeException e) {
-            result.completeExceptionally(e);
-          }
-        });
+    executor.execute(() -> {
+      try {
+        result.complete(step.run());
+      } catch (IOException | RuntimeException e) {
+        result.completeExceptionally(e);
+      }
+    });
     return result;
   }
 
@@ -108,11 +106,10 @@ public final class SnapshotReceiver {
 
     @Override
     public CompletableFuture<Long> chunk(ByteString data) {
-      return onExecutor(
-          () -> {
-            opened().append(data);
-            return opened().size();
-          });
+      return onExecutor(() -> {
+        opened().append(data);
+        return opened().size();
+      });
     }
 
     @Override
@@ -122,14 +119,13 @@ public final class SnapshotReceiver {
 
     @Override
     public void abort() {
-      executor.execute(
-          () -> {
-            try {
-              close();
-            } catch (IOException e) {
-              log.warn("unfinished snapshot could not be deleted", e);
-            }
-          });
+      executor.execute(() -> {
+        try {
+          close();
+        } catch (IOException e) {
+          log.warn("unfinished snapshot could not be deleted", e);
+        }
+      });
     }
 
     private IncomingFile opened() throws IOException {

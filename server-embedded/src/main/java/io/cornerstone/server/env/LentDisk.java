@@ -133,15 +133,14 @@ public final class LentDisk implements Disk, AutoCloseable {
 
   @Override
   public AutoCloseable lock(Path lockFile) throws IOException {
-    return query(
-        () -> {
-          final AutoCloseable lock = disk.lock(lockFile);
-          locks.add(lock);
-          return () -> {
-            lock.close();
-            locks.remove(lock);
-          };
-        });
+    return query(() -> {
+      final AutoCloseable lock = disk.lock(lockFile);
+      locks.add(lock);
+      return () -> {
+        lock.close();
+        locks.remove(lock);
+      };
+    });
   }
 
   private final class LentFile implements DiskFile {

@@ -100,12 +100,11 @@ public final class TemporaryDisk implements Disk {
   @Override
   public void rename(Path from, Path to) throws IOException {
     final Map<Path, AtomicLong> moved = new HashMap<>();
-    sizes.forEach(
-        (path, size) -> {
-          if (path.startsWith(from)) {
-            moved.put(to.resolve(from.relativize(path)), size);
-          }
-        });
+    sizes.forEach((path, size) -> {
+      if (path.startsWith(from)) {
+        moved.put(to.resolve(from.relativize(path)), size);
+      }
+    });
     sizes.keySet().removeIf(path -> path.startsWith(from) || path.startsWith(to));
     disk.rename(from, to);
     sizes.putAll(moved);

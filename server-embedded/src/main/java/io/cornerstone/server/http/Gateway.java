@@ -24,12 +24,11 @@ final class Gateway {
   }
 
   void addTo(Routes routes) {
-    METHODS.forEach(
-        (path, method) -> {
-          Route route = Route.any(exchange -> call(exchange, method));
-          routes.add(ROOT + path, route);
-          routes.add(OLD_ROOT + path, route);
-        });
+    METHODS.forEach((path, method) -> {
+      Route route = Route.any(exchange -> call(exchange, method));
+      routes.add(ROOT + path, route);
+      routes.add(OLD_ROOT + path, route);
+    });
     Route unknown = Route.any(exchange -> refuse(exchange, Status.NOT_FOUND, "Not Found"));
     routes.addBelow(ROOT, unknown);
     routes.addBelow(OLD_ROOT, unknown);

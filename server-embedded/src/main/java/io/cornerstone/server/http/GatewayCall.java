@@ -212,15 +212,14 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
   public void request(int messages) {
     exchange
         .loop()
-        .execute(
-            () -> {
-              wanted += messages;
-              boolean wasFull = isFull();
-              give();
-              if (wasFull && !isFull()) {
-                onRoom.run();
-              }
-            });
+        .execute(() -> {
+          wanted += messages;
+          boolean wasFull = isFull();
+          give();
+          if (wasFull && !isFull()) {
+            onRoom.run();
+          }
+        });
   }
 
   @Override
@@ -237,14 +236,13 @@ final class GatewayCall<Q, R> extends ServerCall<Q, R> implements RequestBody {
     queuedChars.addAndGet(json.readableBytes());
     exchange
         .loop()
-        .execute(
-            () -> {
-              queuedChars.addAndGet(-json.readableBytes());
-              if (!hasEnded) {
-                respond(json);
-              }
-              ready();
-            });
+        .execute(() -> {
+          queuedChars.addAndGet(-json.readableBytes());
+          if (!hasEnded) {
+            respond(json);
+          }
+          ready();
+        });
   }
 
   @Override

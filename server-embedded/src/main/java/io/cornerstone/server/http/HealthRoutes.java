@@ -74,11 +74,10 @@ final class HealthRoutes {
   private void addChecks(Routes routes, String type, Map<String, HealthChecks.Check> checks) {
     String path = "/" + type;
     routes.add(path, Route.get(exchange -> new Run(exchange, type, true).start(checks)));
-    checks.forEach(
-        (name, check) ->
-            routes.add(
-                path + "/" + name,
-                Route.get(exchange -> new Run(exchange, type, false).start(Map.of(name, check)))));
+    checks.forEach((name, check) ->
+        routes.add(
+            path + "/" + name,
+            Route.get(exchange -> new Run(exchange, type, false).start(Map.of(name, check)))));
   }
 
   /** A request that runs one or more checks. */
@@ -102,13 +101,12 @@ final class HealthRoutes {
           checks.containsKey(HealthChecks.NOT_STALLED)
               && !excluded.contains(HealthChecks.NOT_STALLED)
               && !HealthRoutes.this.checks.stall().isEmpty();
-      checks.forEach(
-          (name, check) -> {
-            boolean isSkipped = skipsRead && name.equals(HealthChecks.LINEARIZABLE_READ);
-            if (!excluded.contains(name) && !isSkipped) {
-              results.put(name, check.run());
-            }
-          });
+      checks.forEach((name, check) -> {
+        boolean isSkipped = skipsRead && name.equals(HealthChecks.LINEARIZABLE_READ);
+        if (!excluded.contains(name) && !isSkipped) {
+          results.put(name, check.run());
+        }
+      });
       CompletableFuture.allOf(results.values().toArray(CompletableFuture<?>[]::new))
           .thenRunAsync(this::respond, exchange.loop());
       return RequestBody.IGNORED;

@@ -103,11 +103,10 @@ public final class HttpCall {
 
   /** Starts a chunked response with status 200. */
   public void begin(String contentType, Map<String, String> headers) {
-    onLoop(
-        () -> {
-          headers.forEach(exchange::addHeader);
-          exchange.begin(200, contentType);
-        });
+    onLoop(() -> {
+      headers.forEach(exchange::addHeader);
+      exchange.begin(200, contentType);
+    });
   }
 
   /** Sends a chunk. To limit memory, the caller waits for {@link #whenWritable} between chunks. */
@@ -117,15 +116,13 @@ public final class HttpCall {
 
   /** Runs an action once, when the client accepts more data; never if the connection closes. */
   public void whenWritable(Runnable action) {
-    onLoop(
-        () -> {
-          exchange.onWritable(
-              () -> {
-                exchange.onWritable(() -> {});
-                action.run();
-              });
-          exchange.writabilityChanged();
-        });
+    onLoop(() -> {
+      exchange.onWritable(() -> {
+        exchange.onWritable(() -> {});
+        action.run();
+      });
+      exchange.writabilityChanged();
+    });
   }
 
   /** Completes a chunked response. */

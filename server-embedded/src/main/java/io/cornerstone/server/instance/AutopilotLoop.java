@@ -159,13 +159,12 @@ public final class AutopilotLoop {
    */
   public CompletableFuture<RecoveryResult> recover(String commandId, Duration lockTtl) {
     final CompletableFuture<RecoveryResult> result = new CompletableFuture<>();
-    thread.execute(
-        () -> {
-          if (recoveries.add(commandId, result)) {
-            autopilot.recover(RecoveryRequest.ofCommand(lockTtl.toNanos()), now());
-            wake();
-          }
-        });
+    thread.execute(() -> {
+      if (recoveries.add(commandId, result)) {
+        autopilot.recover(RecoveryRequest.ofCommand(lockTtl.toNanos()), now());
+        wake();
+      }
+    });
     var unused = result.whenComplete((done, cancelled) -> thread.execute(() -> withdraw(result)));
     return result;
   }
@@ -178,11 +177,10 @@ public final class AutopilotLoop {
 
   /** Passes on leadership and vote, if possible. Completes when the instance may stop. */
   public CompletableFuture<Void> leave() {
-    thread.execute(
-        () -> {
-          isForcing = false;
-          step(() -> autopilot.leave(now()));
-        });
+    thread.execute(() -> {
+      isForcing = false;
+      step(() -> autopilot.leave(now()));
+    });
     return left.thenCompose(done -> keeper.idle());
   }
 
@@ -393,13 +391,12 @@ public final class AutopilotLoop {
           settings.snapshots(),
           stateFile.prepare(member),
           isDone ->
-              thread.execute(
-                  () -> {
-                    if (isDone) {
-                      origins.announce(bootstrap.origin());
-                    }
-                    step(() -> autopilot.created(memberId, isDone));
-                  }));
+              thread.execute(() -> {
+                if (isDone) {
+                  origins.announce(bootstrap.origin());
+                }
+                step(() -> autopilot.created(memberId, isDone));
+              }));
     }
 
     @Override
@@ -411,11 +408,10 @@ public final class AutopilotLoop {
           memberId,
           origins.revision(),
           isDone ->
-              thread.execute(
-                  () -> {
-                    autopilot.recovered(isDone);
-                    keeper.run(); // This comes after the write of the new lineage.
-                  }));
+              thread.execute(() -> {
+                autopilot.recovered(isDone);
+                keeper.run(); // This comes after the write of the new lineage.
+              }));
     }
 
     @Override

@@ -41,14 +41,12 @@ final class AwaitedCalls {
             () -> then.accept(null, new TimeoutException("the end of a call is lost")));
     open.add(call);
     var unused =
-        result.whenComplete(
-            (value, failure) ->
-                thread.execute(
-                    () -> {
-                      if (open.remove(call)) {
-                        then.accept(value, failure);
-                      }
-                    }));
+        result.whenComplete((value, failure) ->
+            thread.execute(() -> {
+              if (open.remove(call)) {
+                then.accept(value, failure);
+              }
+            }));
   }
 
   /** Fails the calls that should have ended long ago, in tasks of their own. */

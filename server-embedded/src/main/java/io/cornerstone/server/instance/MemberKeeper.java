@@ -137,57 +137,53 @@ final class MemberKeeper {
       Optional<SnapshotFolder> snapshots,
       StateFile.Write state,
       Consumer<Boolean> then) {
-    thread.execute(
-        () -> {
-          try {
-            finishDeletion();
-            files.createMember(memberId, bootstrap, snapshots);
-            state.run();
-            isUnused = true;
-            brokenBy.set(null);
-            then.accept(true);
-          } catch (IOException | RuntimeException e) {
-            report("cannot create the data of a member", e);
-            brokenBy.set(e);
-            thread.schedule(pause, () -> then.accept(false));
-          }
-        });
+    thread.execute(() -> {
+      try {
+        finishDeletion();
+        files.createMember(memberId, bootstrap, snapshots);
+        state.run();
+        isUnused = true;
+        brokenBy.set(null);
+        then.accept(true);
+      } catch (IOException | RuntimeException e) {
+        report("cannot create the data of a member", e);
+        brokenBy.set(e);
+        thread.schedule(pause, () -> then.accept(false));
+      }
+    });
   }
 
   void run() {
-    thread.execute(
-        () -> {
-          isWanted = true;
-          startIfWanted();
-        });
+    thread.execute(() -> {
+      isWanted = true;
+      startIfWanted();
+    });
   }
 
   /** Stops the member without a hand-over, so that no other member is asked to lead. */
   void halt() {
-    thread.execute(
-        () -> {
-          isWanted = false;
-          final Host.Hosted ending = hosted;
-          hosted = null;
-          try {
-            if (ending != null) {
-              ending.kill();
-            }
-          } finally {
-            vacate();
-          }
-        });
+    thread.execute(() -> {
+      isWanted = false;
+      final Host.Hosted ending = hosted;
+      hosted = null;
+      try {
+        if (ending != null) {
+          ending.kill();
+        }
+      } finally {
+        vacate();
+      }
+    });
   }
 
   /** Runs a write after all earlier ones, and repeats it until it succeeds. */
   void write(StateFile.Write write) {
-    thread.execute(
-        () -> {
-          writes.add(write);
-          if (writes.size() == 1) {
-            keepWriting();
-          }
-        });
+    thread.execute(() -> {
+      writes.add(write);
+      if (writes.size() == 1) {
+        keepWriting();
+      }
+    });
   }
 
   private void keepWriting() {
@@ -207,28 +203,27 @@ final class MemberKeeper {
    * aside. Repeats that until it succeeds.
    */
   void discard(StateFile.Write state, boolean keepsData) {
-    thread.execute(
-        () -> {
-          isWanted = false;
-          committed = LogEnd.UNKNOWN;
-          lossOfData = null;
-          brokenBy.set(null);
-          try {
-            stop();
-          } catch (RuntimeException e) {
-            report("cannot close a removed member", e);
-          }
-          vacate();
-          final boolean isRetrying = !deletion.isEmpty();
-          if (keepsData) {
-            deletion.add(files::keepMember);
-          }
-          deletion.add(state);
-          deletion.add(files::deleteMember);
-          if (!isRetrying) {
-            keepDeleting();
-          }
-        });
+    thread.execute(() -> {
+      isWanted = false;
+      committed = LogEnd.UNKNOWN;
+      lossOfData = null;
+      brokenBy.set(null);
+      try {
+        stop();
+      } catch (RuntimeException e) {
+        report("cannot close a removed member", e);
+      }
+      vacate();
+      final boolean isRetrying = !deletion.isEmpty();
+      if (keepsData) {
+        deletion.add(files::keepMember);
+      }
+      deletion.add(state);
+      deletion.add(files::deleteMember);
+      if (!isRetrying) {
+        keepDeleting();
+      }
+    });
   }
 
   private void keepDeleting() {
@@ -254,21 +249,20 @@ final class MemberKeeper {
   void recover(long memberId, long revision, Consumer<Boolean> then) {
     final MemberInfo survivor =
         new MemberInfo(memberId, self.name(), List.of(self.url()), List.of(), false);
-    thread.execute(
-        () -> {
-          boolean isDone = false;
-          try {
-            stop();
-            vacate();
-            files.checkWrites();
-            files.recoverMember(survivor, revision);
-            committed = LogEnd.UNKNOWN;
-            isDone = true;
-          } catch (IOException | RuntimeException e) {
-            report("cannot recover the data of the member", e);
-          }
-          then.accept(isDone);
-        });
+    thread.execute(() -> {
+      boolean isDone = false;
+      try {
+        stop();
+        vacate();
+        files.checkWrites();
+        files.recoverMember(survivor, revision);
+        committed = LogEnd.UNKNOWN;
+        isDone = true;
+      } catch (IOException | RuntimeException e) {
+        report("cannot recover the data of the member", e);
+      }
+      then.accept(isDone);
+    });
   }
 
   private void stop() {

@@ -57,12 +57,10 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
     final String id = "%016x".formatted(clusterId);
     return disk.list(path).stream()
         .filter(name -> name.endsWith(suffix))
-        .filter(
-            name -> {
-              final Matcher parts =
-                  NAME.matcher(name.substring(0, name.length() - suffix.length()));
-              return parts.matches() && id.equals(parts.group(1));
-            })
+        .filter(name -> {
+          final Matcher parts = NAME.matcher(name.substring(0, name.length() - suffix.length()));
+          return parts.matches() && id.equals(parts.group(1));
+        })
         .toList();
   }
 
@@ -186,12 +184,11 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
       return own.get();
     }
     final String place = own.map(folder -> " in " + folder.path()).orElse("");
-    throw new RefusedStartException(
-        names ->
-            ("the new cluster starts from the snapshot file %s, which this instance lacks%s: share"
-                    + " the folder among all instances; or, to start without that data, set %s to"
-                    + " false, and start all instances with empty data directories")
-                .formatted(name, place, names.of("restore-snapshot")));
+    throw new RefusedStartException(names ->
+        ("the new cluster starts from the snapshot file %s, which this instance lacks%s: share"
+                + " the folder among all instances; or, to start without that data, set %s to"
+                + " false, and start all instances with empty data directories")
+            .formatted(name, place, names.of("restore-snapshot")));
   }
 
   SnapshotFile open(String name) throws IOException {

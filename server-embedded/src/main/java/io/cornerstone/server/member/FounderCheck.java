@@ -72,12 +72,11 @@ final class FounderCheck {
    */
   void connected(long member) {
     if (!isOver) {
-      executor.execute(
-          () -> {
-            if (!answers.has(member)) {
-              ask(member);
-            }
-          });
+      executor.execute(() -> {
+        if (!answers.has(member)) {
+          ask(member);
+        }
+      });
     }
   }
 
@@ -122,14 +121,13 @@ final class FounderCheck {
     var unused =
         peers
             .introduce(peer, options.requestTimeout())
-            .whenComplete(
-                (answer, failure) -> {
-                  if (failure == null) {
-                    executor.execute(() -> answered(peer, answer));
-                  } else if (hasAnswered) {
-                    executor.execute(() -> answers.forget(peer));
-                  }
-                });
+            .whenComplete((answer, failure) -> {
+              if (failure == null) {
+                executor.execute(() -> answered(peer, answer));
+              } else if (hasAnswered) {
+                executor.execute(() -> answers.forget(peer));
+              }
+            });
   }
 
   private void answered(long peer, ClusterIntroduction answer) {

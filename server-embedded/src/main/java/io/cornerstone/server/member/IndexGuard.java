@@ -101,11 +101,10 @@ final class IndexGuard implements RoomMaker.Host, MemoryBudget.History {
       // A member that is catching up may not have applied the deletions that have made room.
       var unused =
           makeRoom(0)
-              .thenCompose(
-                  isMakingRoom ->
-                      isMakingRoom || !isFull()
-                          ? CompletableFuture.completedFuture(null)
-                          : raise(memory.describeFullIndex(bytes())))
+              .thenCompose(isMakingRoom ->
+                  isMakingRoom || !isFull()
+                      ? CompletableFuture.completedFuture(null)
+                      : raise(memory.describeFullIndex(bytes())))
               .whenComplete((raised, failure) -> isChecking.set(false)); // Growth tries again.
     }
   }

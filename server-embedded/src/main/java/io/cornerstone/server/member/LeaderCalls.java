@@ -98,15 +98,14 @@ final class LeaderCalls {
             : call.there().ask(now.leader(), timeLeft(call));
     final long number = attemptCount.incrementAndGet();
     unanswered.put(number, new Attempt(call, now.leader()));
-    answer.whenComplete(
-        (value, failure) -> {
-          final boolean isLatest = unanswered.remove(number) != null;
-          if (failure == null) {
-            call.result().complete(value);
-          } else if (isLatest) {
-            executor.execute(() -> await(call));
-          }
-        });
+    answer.whenComplete((value, failure) -> {
+      final boolean isLatest = unanswered.remove(number) != null;
+      if (failure == null) {
+        call.result().complete(value);
+      } else if (isLatest) {
+        executor.execute(() -> await(call));
+      }
+    });
     final RaftStatus after = status.get();
     if (after.leader() != now.leader()) {
       leaderIs(after); // The notice of that change may have missed this attempt.
@@ -115,12 +114,11 @@ final class LeaderCalls {
 
   private void attemptAtNewLeader() {
     final long leader = status.get().leader();
-    unanswered.forEach(
-        (number, attempt) -> {
-          if (attempt.leader() != leader && unanswered.remove(number) != null) {
-            waiting.add(attempt.call());
-          }
-        });
+    unanswered.forEach((number, attempt) -> {
+      if (attempt.leader() != leader && unanswered.remove(number) != null) {
+        waiting.add(attempt.call());
+      }
+    });
     attemptAll();
   }
 

@@ -26,11 +26,10 @@ public record Leadership(
     final MemberParts parts = member.parts();
     return member
         .read(true, () -> true)
-        .thenCompose(
-            done ->
-                parts
-                    .raft()
-                    .inspect(core -> new ClusterMember.Progress(core.status(), core.progress())))
+        .thenCompose(done ->
+            parts
+                .raft()
+                .inspect(core -> new ClusterMember.Progress(core.status(), core.progress())))
         .thenApplyAsync(
             progress -> of(progress, parts.apply().replica().applier()), parts.apply()::execute);
   }

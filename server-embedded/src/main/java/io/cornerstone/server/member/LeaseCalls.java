@@ -115,18 +115,17 @@ final class LeaseCalls {
       long leaseId, PendingRenewals.Arrival arrival, Runnable onDone) {
     final CompletableFuture<Long> result = calls.beginStep();
     brieflyAsLeader(() -> primary().renew(leaseId, arrival.nanos(), lifetimes.monotonicNanos()))
-        .whenComplete(
-            (renewal, failure) -> {
-              onDone.run();
-              if (failure != null) {
-                result.completeExceptionally(failure);
-              } else if (renewal.holds()) {
-                meter.leaseRenewed();
-                result.complete(renewal.ttlSeconds());
-              } else {
-                resetCheckpoint(renewal, result);
-              }
-            });
+        .whenComplete((renewal, failure) -> {
+          onDone.run();
+          if (failure != null) {
+            result.completeExceptionally(failure);
+          } else if (renewal.holds()) {
+            meter.leaseRenewed();
+            result.complete(renewal.ttlSeconds());
+          } else {
+            resetCheckpoint(renewal, result);
+          }
+        });
     return result;
   }
 
@@ -141,14 +140,13 @@ final class LeaseCalls {
             .build();
     proposer
         .proposeAnyway(CommandKind.LEASE_CHECKPOINT, request.toByteString(), Identity.SERVER)
-        .whenComplete(
-            (outcome, failure) -> {
-              if (failure == null) {
-                apply.execute(() -> resetApplied(renewal, result));
-              } else {
-                result.completeExceptionally(failure);
-              }
-            });
+        .whenComplete((outcome, failure) -> {
+          if (failure == null) {
+            apply.execute(() -> resetApplied(renewal, result));
+          } else {
+            result.completeExceptionally(failure);
+          }
+        });
   }
 
   /** Apply thread. */

@@ -16,11 +16,10 @@ public record LogSummary(LogPosition last, long ttlSecondsMax) {
     final MemberParts parts = member.parts();
     return parts
         .raft()
-        .inspect(
-            core -> {
-              final long index = core.status().lastIndex();
-              return new LogPosition(core.termAt(index), index);
-            })
+        .inspect(core -> {
+          final long index = core.status().lastIndex();
+          return new LogPosition(core.termAt(index), index);
+        })
         .thenApplyAsync(
             last -> new LogSummary(last, ttlSecondsMax(parts.apply().replica().lessor())),
             parts.apply()::execute);

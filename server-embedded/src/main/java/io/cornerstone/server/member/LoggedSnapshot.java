@@ -99,14 +99,13 @@ final class LoggedSnapshot implements IncomingSnapshot {
   private void end(String result) {
     owner
         .background()
-        .execute(
-            () -> {
-              if (timer != null) {
-                timer.cancel();
-                timer = null;
-                write(result);
-              }
-            });
+        .execute(() -> {
+          if (timer != null) {
+            timer.cancel();
+            timer = null;
+            write(result);
+          }
+        });
   }
 
   private void write(String what) {

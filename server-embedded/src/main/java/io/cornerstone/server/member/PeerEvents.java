@@ -109,12 +109,11 @@ record PeerEvents(
   @Override
   public CompletableFuture<ClusterIntroduction> introduce() {
     final CompletableFuture<ClusterIntroduction> result = requests.calls().begin();
-    apply.execute(
-        () -> {
-          final Applier applier = apply.replica().applier();
-          final List<Member> members = applier.members().stream().map(publications::addTo).toList();
-          result.complete(new ClusterIntroduction(clusterId, members, applier.founders()));
-        });
+    apply.execute(() -> {
+      final Applier applier = apply.replica().applier();
+      final List<Member> members = applier.members().stream().map(publications::addTo).toList();
+      result.complete(new ClusterIntroduction(clusterId, members, applier.founders()));
+    });
     return result;
   }
 

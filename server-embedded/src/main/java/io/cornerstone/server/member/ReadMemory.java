@@ -49,14 +49,13 @@ final class ReadMemory {
   private static <T> void follow(
       CompletableFuture<T> attempt, CompletableFuture<?> result, Consumer<T> onValue) {
     var unused =
-        attempt.whenComplete(
-            (value, failure) -> {
-              if (failure == null) {
-                onValue.accept(value);
-              } else {
-                result.completeExceptionally(failure);
-              }
-            });
+        attempt.whenComplete((value, failure) -> {
+          if (failure == null) {
+            onValue.accept(value);
+          } else {
+            result.completeExceptionally(failure);
+          }
+        });
     if (!attempt.isDone()) {
       var unusedToo = result.handle((value, failure) -> failure != null && attempt.cancel(false));
     }

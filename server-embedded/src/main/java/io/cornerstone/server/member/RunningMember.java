@@ -283,9 +283,8 @@ public final class RunningMember implements MemberApi {
     final long before = clock.monotonicNanos();
     final CompletableFuture<KvHash> result = read(false, () -> replica.store().hash(revision));
     var unused =
-        result.whenComplete(
-            (hash, failure) ->
-                meter.store().hashed(revision != 0, clock.monotonicNanos() - before));
+        result.whenComplete((hash, failure) ->
+            meter.store().hashed(revision != 0, clock.monotonicNanos() - before));
     return result;
   }
 
@@ -301,14 +300,13 @@ public final class RunningMember implements MemberApi {
     final CompletableFuture<Engine.View> result = requests.calls().begin();
     parts
         .apply()
-        .execute(
-            () -> {
-              final Engine.View view =
-                  new MeteredView(StateSnapshot.view(replica.stateMachine()), meter.store(), clock);
-              if (!result.complete(view)) {
-                view.close();
-              }
-            });
+        .execute(() -> {
+          final Engine.View view =
+              new MeteredView(StateSnapshot.view(replica.stateMachine()), meter.store(), clock);
+          if (!result.complete(view)) {
+            view.close();
+          }
+        });
     return result;
   }
 

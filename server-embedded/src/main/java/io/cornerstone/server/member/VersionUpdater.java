@@ -74,11 +74,10 @@ final class VersionUpdater {
     }
     final CompletableFuture<Integer> result = calls.begin();
     if (!result.isDone()) {
-      snapshotThread.execute(
-          () -> {
-            write(version);
-            result.complete(own);
-          });
+      snapshotThread.execute(() -> {
+        write(version);
+        result.complete(own);
+      });
     }
     return result;
   }

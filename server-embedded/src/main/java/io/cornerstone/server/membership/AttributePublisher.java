@@ -71,15 +71,14 @@ public final class AttributePublisher {
     final CompletableFuture<Boolean> attempt =
         wasKnown ? member.read(true, () -> isKnown(wanted)) : propose(wanted);
     var unused =
-        attempt.whenComplete(
-            (isPublished, failure) -> {
-              if (failure == null && isPublished) {
-                published.complete(null);
-              } else if (!published.isDone()) {
-                final boolean hasAppeared = !wasKnown && isKnown(wanted);
-                member.schedule(hasAppeared ? Duration.ZERO : retryPause, this::publish);
-              }
-            });
+        attempt.whenComplete((isPublished, failure) -> {
+          if (failure == null && isPublished) {
+            published.complete(null);
+          } else if (!published.isDone()) {
+            final boolean hasAppeared = !wasKnown && isKnown(wanted);
+            member.schedule(hasAppeared ? Duration.ZERO : retryPause, this::publish);
+          }
+        });
   }
 
   private CompletableFuture<Boolean> propose(Member wanted) {
@@ -91,10 +90,9 @@ public final class AttributePublisher {
 
   private boolean isKnown(Member wanted) {
     return member.members().stream()
-        .anyMatch(
-            known ->
-                known.getID() == wanted.getID()
-                    && known.getName().equals(wanted.getName())
-                    && known.getClientURLsList().equals(wanted.getClientURLsList()));
+        .anyMatch(known ->
+            known.getID() == wanted.getID()
+                && known.getName().equals(wanted.getName())
+                && known.getClientURLsList().equals(wanted.getClientURLsList()));
   }
 }

@@ -27,11 +27,10 @@ public final class ForcedStartCheck {
     final Map<Long, List<URI>> urls = PeerUrls.of(otherVoters, self, List.of()).others();
     final List<Member> running =
         otherVoters.stream()
-            .filter(
-                voter ->
-                    urls.getOrDefault(voter.getID(), List.of()).stream()
-                        .map(answers::get)
-                        .anyMatch(one -> one != null && one.clusterId() == clusterId))
+            .filter(voter ->
+                urls.getOrDefault(voter.getID(), List.of()).stream()
+                    .map(answers::get)
+                    .anyMatch(one -> one != null && one.clusterId() == clusterId))
             .toList();
     final int quorum = (1 + otherVoters.size()) / 2 + 1;
     if (!running.isEmpty() && 1 + running.size() >= quorum) {
@@ -39,12 +38,11 @@ public final class ForcedStartCheck {
           running.stream()
               .map(voter -> (voter.getName() + " " + PeerUrls.withoutLogins(voter)).strip())
               .collect(Collectors.joining(", "));
-      throw new RefusedStartException(
-          names ->
-              ("a new cluster is not forced, because these voters still run and make a quorum with"
-                      + " this member: %s. To rejoin them, start without %s. To give them up, stop"
-                      + " them first. To make a copy of the cluster, restore a snapshot")
-                  .formatted(voters, names.of("force-new-cluster")));
+      throw new RefusedStartException(names ->
+          ("a new cluster is not forced, because these voters still run and make a quorum with"
+                  + " this member: %s. To rejoin them, start without %s. To give them up, stop"
+                  + " them first. To make a copy of the cluster, restore a snapshot")
+              .formatted(voters, names.of("force-new-cluster")));
     }
   }
 }

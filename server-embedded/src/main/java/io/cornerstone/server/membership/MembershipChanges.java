@@ -122,16 +122,15 @@ public final class MembershipChanges implements MembershipApi {
     return member
         .progress()
         .thenCompose(progress -> refreshIfUnknown(memberId, progress))
-        .thenCompose(
-            progress -> {
-              checkReady(memberId, progress);
-              return checked(
-                  () -> check().checkPromote(),
-                  CommandKind.MEMBER_PROMOTE,
-                  MemberPromoteRequest.newBuilder().setID(memberId).build().toByteString(),
-                  identity,
-                  MemberPromoteResponse.class);
-            })
+        .thenCompose(progress -> {
+          checkReady(memberId, progress);
+          return checked(
+              () -> check().checkPromote(),
+              CommandKind.MEMBER_PROMOTE,
+              MemberPromoteRequest.newBuilder().setID(memberId).build().toByteString(),
+              identity,
+              MemberPromoteResponse.class);
+        })
         .whenComplete((response, failure) -> promoted(failure));
   }
 
@@ -202,16 +201,15 @@ public final class MembershipChanges implements MembershipApi {
         status.leader() == status.memberId()
             ? promoteHere(memberId, identity)
             : peers.promote(status.leader(), memberId, identity, left);
-    answer.whenComplete(
-        (response, failure) -> {
-          if (failure == null) {
-            result.complete(response);
-          } else if (isRefusal(failure, EtcdError.NOT_LEADER)) {
-            member.schedule(RETRY_PAUSE, () -> attempt(memberId, identity, startNanos, result));
-          } else {
-            result.completeExceptionally(refusal(failure));
-          }
-        });
+    answer.whenComplete((response, failure) -> {
+      if (failure == null) {
+        result.complete(response);
+      } else if (isRefusal(failure, EtcdError.NOT_LEADER)) {
+        member.schedule(RETRY_PAUSE, () -> attempt(memberId, identity, startNanos, result));
+      } else {
+        result.completeExceptionally(refusal(failure));
+      }
+    });
   }
 
   private static boolean isRefusal(Throwable failure, EtcdError error) {

@@ -46,11 +46,10 @@ public final class ServedCheck {
     try {
       checkFounder(restored, answers);
     } catch (RefusedIdException e) {
-      throw new RefusedStartException(
-          names ->
-              "a restored member cannot enter a running cluster. To restore the cluster, stop and"
-                  + " restore all its members. Otherwise, "
-                  + e.message(names));
+      throw new RefusedStartException(names ->
+          "a restored member cannot enter a running cluster. To restore the cluster, stop and"
+              + " restore all its members. Otherwise, "
+              + e.message(names));
     }
   }
 

@@ -115,9 +115,8 @@ public final class Instruments {
 
   private static Map<List<String>, Series> readAll(Consumer<Callback> values) {
     Map<List<String>, Series> series = new HashMap<>();
-    values.accept(
-        (value, labelValues) ->
-            series.put(List.of(labelValues), (samples, buckets) -> samples.accept("", value)));
+    values.accept((value, labelValues) ->
+        series.put(List.of(labelValues), (samples, buckets) -> samples.accept("", value)));
     return series;
   }
 }

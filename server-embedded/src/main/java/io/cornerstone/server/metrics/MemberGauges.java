@@ -113,10 +113,9 @@ final class MemberGauges {
         callback ->
             member
                 .alarms()
-                .forEach(
-                    alarm ->
-                        callback.call(
-                            1, Long.toHexString(alarm.getMemberID()), alarm.getAlarm().name())),
+                .forEach(alarm ->
+                    callback.call(
+                        1, Long.toHexString(alarm.getMemberID()), alarm.getAlarm().name())),
         "server_id",
         "alarm_type");
   }

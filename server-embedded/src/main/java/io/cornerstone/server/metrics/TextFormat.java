@@ -39,11 +39,10 @@ final class TextFormat {
     String name = metric.name();
     out.append("# HELP ").append(name).append(' ').append(metric.help()).append('\n');
     out.append("# TYPE ").append(name).append(' ').append(metric.type()).append('\n');
-    sorted.forEach(
-        (labels, series) ->
-            series.report(
-                (suffix, value) -> line(name + suffix, labels, value),
-                (bound, count) -> line(name + "_bucket", withBound(labels, bound), count)));
+    sorted.forEach((labels, series) ->
+        series.report(
+            (suffix, value) -> line(name + suffix, labels, value),
+            (bound, count) -> line(name + "_bucket", withBound(labels, bound), count)));
   }
 
   private static SortedMap<String, String> labels(Metric metric, List<String> values) {

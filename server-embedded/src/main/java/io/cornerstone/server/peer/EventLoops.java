@@ -113,15 +113,14 @@ public final class EventLoops implements AutoCloseable {
     final Throwable ended = new IllegalStateException("a network thread has ended");
     final ThreadFactory factory =
         loop ->
-            named.newThread(
-                () -> {
-                  try {
-                    setUp.run();
-                    loop.run();
-                  } finally {
-                    onEnd.accept(ended);
-                  }
-                });
+            named.newThread(() -> {
+              try {
+                setUp.run();
+                loop.run();
+              } finally {
+                onEnd.accept(ended);
+              }
+            });
     final ClassLoader loader = Thread.currentThread().getContextClassLoader();
     final Executor starter =
         task -> {
@@ -184,11 +183,8 @@ public final class EventLoops implements AutoCloseable {
   public NettyServerBuilder server(
       SocketAddress address, ServerCredentials credentials, AcceptGate gate) {
     return onTheseThreads(NettyServerBuilder.forAddress(address, credentials))
-        .channelFactory(
-            () ->
-                hold(
-                    gate,
-                    isNative ? new EpollServerSocketChannel() : new NioServerSocketChannel()));
+        .channelFactory(() ->
+            hold(gate, isNative ? new EpollServerSocketChannel() : new NioServerSocketChannel()));
   }
 
   /**
@@ -200,13 +196,12 @@ public final class EventLoops implements AutoCloseable {
         // gRPC enables keep-alive by default. Unix sockets do not support it and would log a
         // warning for each connection.
         .withChildOption(ChannelOption.SO_KEEPALIVE, null)
-        .channelFactory(
-            () ->
-                hold(
-                    gate,
-                    isNative
-                        ? new EpollServerDomainSocketChannel()
-                        : (ServerChannel) NioUnixSockets.listener()));
+        .channelFactory(() ->
+            hold(
+                gate,
+                isNative
+                    ? new EpollServerDomainSocketChannel()
+                    : (ServerChannel) NioUnixSockets.listener()));
   }
 
   private ServerChannel hold(AcceptGate gate, ServerChannel socket) {
@@ -310,23 +305,21 @@ public final class EventLoops implements AutoCloseable {
    * GOAWAY, and active calls may complete.
    */
   public void closeConnections(AcceptGate gate) {
-    forEachChannel(
-        channel -> {
-          if (gate.isOrigin(channel)) {
-            channel.close();
-          }
-        });
+    forEachChannel(channel -> {
+      if (gate.isOrigin(channel)) {
+        channel.close();
+      }
+    });
   }
 
   /** After {@link #closeConnections}, completes when no further gRPC call can arrive on them. */
   public CompletableFuture<Void> lastCallsArrived(AcceptGate gate) {
     final Queue<CompletableFuture<Void>> each = new ConcurrentLinkedQueue<>();
-    forEachChannel(
-        channel -> {
-          if (gate.isOrigin(channel)) {
-            each.add(GoAway.whenFinal(channel));
-          }
-        });
+    forEachChannel(channel -> {
+      if (gate.isOrigin(channel)) {
+        each.add(GoAway.whenFinal(channel));
+      }
+    });
     return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new));
   }
 
@@ -340,12 +333,11 @@ public final class EventLoops implements AutoCloseable {
 
   /** Abruptly closes the connections that were accepted through a gate. Its sockets stay open. */
   public void dropConnections(AcceptGate gate) {
-    forEachChannel(
-        channel -> {
-          if (gate.isOrigin(channel)) {
-            channel.unsafe().close(channel.voidPromise());
-          }
-        });
+    forEachChannel(channel -> {
+      if (gate.isOrigin(channel)) {
+        channel.unsafe().close(channel.voidPromise());
+      }
+    });
   }
 
   /** Runs one task on each thread, without waiting for it. For the test kit. */
@@ -360,13 +352,12 @@ public final class EventLoops implements AutoCloseable {
     for (EventExecutor loop : group) {
       if (loop instanceof SingleThreadEventLoop sockets) {
         sockets
-            .submit(
-                () -> {
-                  // Copied, since closing a channel modifies the original.
-                  final List<Channel> open = new ArrayList<>();
-                  sockets.registeredChannelsIterator().forEachRemaining(open::add);
-                  open.forEach(action);
-                })
+            .submit(() -> {
+              // Copied, since closing a channel modifies the original.
+              final List<Channel> open = new ArrayList<>();
+              sockets.registeredChannelsIterator().forEachRemaining(open::add);
+              open.forEach(action);
+            })
             .awaitUninterruptibly(CLOSE_TIMEOUT.toMillis());
       }
     }

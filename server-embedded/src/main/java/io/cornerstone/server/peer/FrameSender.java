@@ -65,11 +65,10 @@ final class FrameSender {
    * it once, after the last batch.
    */
   void afterWrites(Runnable task) {
-    later(
-        () -> {
-          whenDrained = task;
-          drain();
-        });
+    later(() -> {
+      whenDrained = task;
+      drain();
+    });
   }
 
   private void later(Runnable task) {

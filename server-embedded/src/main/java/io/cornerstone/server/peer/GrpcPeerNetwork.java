@@ -181,35 +181,32 @@ public final class GrpcPeerNetwork implements PeerNetwork {
     final long before = seams.clock().monotonicNanos();
     running.add(upload);
     meter.snapshotSending(to);
-    uploads.execute(
-        () -> {
-          upload.run(channel);
-          limitAnswer(upload);
-        });
+    uploads.execute(() -> {
+      upload.run(channel);
+      limitAnswer(upload);
+    });
     // A dependent stage would wrap the failure, whose type tells the caller of a damaged store.
     final CompletableFuture<Void> result = new CompletableFuture<>();
     var unusedEnd =
         upload
             .stored()
-            .whenComplete(
-                (done, failure) -> {
-                  running.remove(upload);
-                  meter.snapshotSent(to, failure == null, seams.clock().monotonicNanos() - before);
-                  if (failure == null) {
-                    result.complete(null);
-                  } else if (SnapshotUpload.isTooLarge(failure)) {
-                    timer.schedule(REFUSED_PAUSE, () -> result.completeExceptionally(failure));
-                  } else {
-                    result.completeExceptionally(failure);
-                  }
-                });
-    var unused =
-        result.whenComplete(
-            (done, failure) -> {
-              if (result.isCancelled()) {
-                timer.execute(() -> upload.cancel("the leader has given up the snapshot"));
+            .whenComplete((done, failure) -> {
+              running.remove(upload);
+              meter.snapshotSent(to, failure == null, seams.clock().monotonicNanos() - before);
+              if (failure == null) {
+                result.complete(null);
+              } else if (SnapshotUpload.isTooLarge(failure)) {
+                timer.schedule(REFUSED_PAUSE, () -> result.completeExceptionally(failure));
+              } else {
+                result.completeExceptionally(failure);
               }
             });
+    var unused =
+        result.whenComplete((done, failure) -> {
+          if (result.isCancelled()) {
+            timer.execute(() -> upload.cancel("the leader has given up the snapshot"));
+          }
+        });
     return result;
   }
 
@@ -274,14 +271,13 @@ public final class GrpcPeerNetwork implements PeerNetwork {
             timeout,
             detached(PeerGrpc.getIntroduceMethod(), IntroduceCall.getDefaultInstance()),
             wire -> wire)
-        .thenApply(
-            wire -> {
-              try {
-                return ClusterIntroduction.decode(wire);
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+        .thenApply(wire -> {
+          try {
+            return ClusterIntroduction.decode(wire);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
   }
 
   @Override
@@ -309,10 +305,9 @@ public final class GrpcPeerNetwork implements PeerNetwork {
   /** A call that is not cancelled with the client's call that this thread may be handling. */
   private static <Q, W> UnaryCall<W> detached(MethodDescriptor<Q, W> method, Q request) {
     return (stub, answers) ->
-        Context.ROOT.run(
-            () ->
-                ClientCalls.asyncUnaryCall(
-                    stub.getChannel().newCall(method, stub.getCallOptions()), request, answers));
+        Context.ROOT.run(() ->
+            ClientCalls.asyncUnaryCall(
+                stub.getChannel().newCall(method, stub.getCallOptions()), request, answers));
   }
 
   @Override

@@ -24,11 +24,10 @@ final class PaceCall {
   static ServerMethodDefinition<Empty, Int64Value> servedBy(PeerHandler handler) {
     return ServerMethodDefinition.create(
         METHOD,
-        ServerCalls.asyncUnaryCall(
-            (request, answers) -> {
-              answers.onNext(Int64Value.of(handler.pace().toNanos()));
-              answers.onCompleted();
-            }));
+        ServerCalls.asyncUnaryCall((request, answers) -> {
+          answers.onNext(Int64Value.of(handler.pace().toNanos()));
+          answers.onCompleted();
+        }));
   }
 
   static Duration decode(Int64Value answer) {

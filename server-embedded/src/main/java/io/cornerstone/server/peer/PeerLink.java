@@ -89,19 +89,18 @@ final class PeerLink {
    * soon may wait for an earlier process of the peer, and is replaced once.
    */
   void called() {
-    turns.execute(
-        () -> {
-          isCalled = true;
-          if (isOpen) {
-            handler.connected(member);
-            return;
-          }
-          channel.retry();
-          connect();
-          if (exchange != null && exchange.nudgesLeft == 0) {
-            exchange.nudgesLeft = NUDGES_AFTER_CALL;
-          }
-        });
+    turns.execute(() -> {
+      isCalled = true;
+      if (isOpen) {
+        handler.connected(member);
+        return;
+      }
+      channel.retry();
+      connect();
+      if (exchange != null && exchange.nudgesLeft == 0) {
+        exchange.nudgesLeft = NUDGES_AFTER_CALL;
+      }
+    });
   }
 
   /**
@@ -111,12 +110,11 @@ final class PeerLink {
    * @param mayStayOpen whether an open stream may stay
    */
   void headersChanged(boolean mayStayOpen) {
-    turns.execute(
-        () -> {
-          if (exchange != null && !(isOpen && mayStayOpen)) {
-            exchange.cancel("the headers have changed");
-          }
-        });
+    turns.execute(() -> {
+      if (exchange != null && !(isOpen && mayStayOpen)) {
+        exchange.cancel("the headers have changed");
+      }
+    });
   }
 
   void send(List<Message> messages) {
@@ -145,21 +143,20 @@ final class PeerLink {
    * that requested it.
    */
   void finish() {
-    turns.execute(
-        () -> {
-          final Exchange current = exchange;
-          if (isOpen && current != null) {
-            isClosed = true;
-            closed();
-            while (!queue.isEmpty()) {
-              current.write(nextBatch());
-            }
-            current.complete();
-            channel.finish();
-          } else {
-            closeNow();
-          }
-        });
+    turns.execute(() -> {
+      final Exchange current = exchange;
+      if (isOpen && current != null) {
+        isClosed = true;
+        closed();
+        while (!queue.isEmpty()) {
+          current.write(nextBatch());
+        }
+        current.complete();
+        channel.finish();
+      } else {
+        closeNow();
+      }
+    });
   }
 
   private void closed() {

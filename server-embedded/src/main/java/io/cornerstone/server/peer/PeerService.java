@@ -198,16 +198,15 @@ final class PeerService extends PeerGrpc.PeerImplBase {
 
   static <T, R> void answer(
       CompletableFuture<T> result, Function<T, R> encoder, StreamObserver<R> answers) {
-    result.whenComplete(
-        (value, failure) -> {
-          if (failure == null) {
-            answers.onNext(encoder.apply(value));
-            answers.onCompleted();
-          } else {
-            answers.onError(
-                Status.UNAVAILABLE.withDescription(failure.getMessage()).asRuntimeException());
-          }
-        });
+    result.whenComplete((value, failure) -> {
+      if (failure == null) {
+        answers.onNext(encoder.apply(value));
+        answers.onCompleted();
+      } else {
+        answers.onError(
+            Status.UNAVAILABLE.withDescription(failure.getMessage()).asRuntimeException());
+      }
+    });
   }
 
   /** An incoming message stream of one peer. */
@@ -273,16 +272,14 @@ final class PeerService extends PeerGrpc.PeerImplBase {
     private void endMalformed(Exception e) {
       seams.meter().receiveFailed(from);
       log.warn("malformed peer message: from={}", Long.toHexString(from), e);
-      end(
-          () ->
-              answers.onError(
-                  Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException()));
+      end(() ->
+          answers.onError(
+              Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException()));
     }
 
     void endTooOld() {
-      end(
-          () ->
-              answers.onError(VersionHeaders.tooOld(version, clusterVersion).asRuntimeException()));
+      end(() ->
+          answers.onError(VersionHeaders.tooOld(version, clusterVersion).asRuntimeException()));
     }
 
     boolean endIfOtherRestore() {

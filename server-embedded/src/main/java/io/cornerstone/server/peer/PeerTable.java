@@ -187,12 +187,11 @@ final class PeerTable {
   /** Returns the channels of all peers with an open message stream. */
   SortedMap<Long, Channel> connected() {
     final SortedMap<Long, Channel> channels = new TreeMap<>();
-    peers.forEach(
-        (member, peer) -> {
-          if (peer.link().isOpen()) {
-            channels.put(member, peer.channel().current());
-          }
-        });
+    peers.forEach((member, peer) -> {
+      if (peer.link().isOpen()) {
+        channels.put(member, peer.channel().current());
+      }
+    });
     return channels;
   }
 
@@ -224,17 +223,16 @@ final class PeerTable {
           endings.add(removed.contains(entry.getKey()) ? link::finish : link::close);
         }
       }
-      members.forEach(
-          (member, urls) -> {
-            final Peer before = next.get(member);
-            if (before != null) { // Clears the stranger flag if it was set.
-              next.put(member, new Peer(urls, false, before.channel(), before.link()));
-            } else if (!urls.isEmpty()) {
-              final Peer peer = maker.to(member, urls, false);
-              next.put(member, peer);
-              opened.add(peer.link());
-            }
-          });
+      members.forEach((member, urls) -> {
+        final Peer before = next.get(member);
+        if (before != null) { // Clears the stranger flag if it was set.
+          next.put(member, new Peer(urls, false, before.channel(), before.link()));
+        } else if (!urls.isEmpty()) {
+          final Peer peer = maker.to(member, urls, false);
+          next.put(member, peer);
+          opened.add(peer.link());
+        }
+      });
       peers = next;
     }
     endings.forEach(Runnable::run);

@@ -22,17 +22,16 @@ final class PromoteAnswers {
 
   /** Converts a refusal to a value. Other failures remain failures. */
   static CompletableFuture<Verdict> orRefusal(CompletableFuture<MemberPromoteResponse> result) {
-    return result.handle(
-        (response, failure) -> {
-          if (failure == null) {
-            return new Verdict(response, null);
-          }
-          final Throwable cause = Completions.unwrap(failure);
-          if (cause instanceof RefusedException refused) {
-            return new Verdict(null, refused.error());
-          }
-          throw new CompletionException(cause);
-        });
+    return result.handle((response, failure) -> {
+      if (failure == null) {
+        return new Verdict(response, null);
+      }
+      final Throwable cause = Completions.unwrap(failure);
+      if (cause instanceof RefusedException refused) {
+        return new Verdict(null, refused.error());
+      }
+      throw new CompletionException(cause);
+    });
   }
 
   static PromoteAnswer encode(Verdict verdict) {

@@ -33,14 +33,13 @@ final class RefusalCall {
   static ServerMethodDefinition<BytesValue, Empty> servedBy(PeerHandler handler) {
     return ServerMethodDefinition.create(
         METHOD,
-        ServerCalls.asyncUnaryCall(
-            (request, answers) -> {
-              final ByteBuffer ids = request.getValue().asReadOnlyByteBuffer();
-              while (ids.remaining() >= Long.BYTES) {
-                handler.refused(ids.getLong());
-              }
-              answers.onNext(Empty.getDefaultInstance());
-              answers.onCompleted();
-            }));
+        ServerCalls.asyncUnaryCall((request, answers) -> {
+          final ByteBuffer ids = request.getValue().asReadOnlyByteBuffer();
+          while (ids.remaining() >= Long.BYTES) {
+            handler.refused(ids.getLong());
+          }
+          answers.onNext(Empty.getDefaultInstance());
+          answers.onCompleted();
+        }));
   }
 }

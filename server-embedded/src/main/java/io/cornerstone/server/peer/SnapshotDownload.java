@@ -87,19 +87,16 @@ final class SnapshotDownload implements StreamObserver<SnapshotPart> {
   }
 
   private void then(CompletableFuture<?> step, Runnable next) {
-    step.whenComplete(
-        (done, failure) -> {
-          if (failure == null) {
-            next.run();
-          } else {
-            log.warn(
-                "snapshot not stored: from={} reason={}",
-                Long.toHexString(from),
-                failure.toString());
-            onError(failure);
-            refuse("the snapshot was not stored");
-          }
-        });
+    step.whenComplete((done, failure) -> {
+      if (failure == null) {
+        next.run();
+      } else {
+        log.warn(
+            "snapshot not stored: from={} reason={}", Long.toHexString(from), failure.toString());
+        onError(failure);
+        refuse("the snapshot was not stored");
+      }
+    });
   }
 
   /** Reports the end of the transfer once. */

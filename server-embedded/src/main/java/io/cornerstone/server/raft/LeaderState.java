@@ -345,11 +345,10 @@ final class LeaderState extends RoleState {
     RaftLog log = core.log();
     long index =
         core.quorum()
-            .reached(
-                voter ->
-                    voter == core.memberId()
-                        ? log.durableIndex()
-                        : replication.get(voter).matchIndex());
+            .reached(voter ->
+                voter == core.memberId()
+                    ? log.durableIndex()
+                    : replication.get(voter).matchIndex());
     if (index > log.commitIndex() && log.termAt(index) == core.term()) {
       log.commitTo(index);
     }
@@ -362,11 +361,10 @@ final class LeaderState extends RoleState {
   private void answerConfirmedReads() {
     long round =
         core.quorum()
-            .reached(
-                voter ->
-                    voter == core.memberId()
-                        ? reads.lastRound()
-                        : replication.get(voter).confirmedRound());
+            .reached(voter ->
+                voter == core.memberId()
+                    ? reads.lastRound()
+                    : replication.get(voter).confirmedRound());
     for (ReadRounds.Confirmed confirmed : reads.confirm(round)) {
       for (ReadRounds.Request request : confirmed.requests()) {
         answer(request, confirmed.index());

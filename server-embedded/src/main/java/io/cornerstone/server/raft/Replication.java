@@ -60,15 +60,14 @@ final class Replication {
 
   List<FollowerStatus> status() {
     return followers.stream()
-        .map(
-            progress ->
-                new FollowerStatus(
-                    progress.member(),
-                    progress.matchIndex(),
-                    progress.nextIndex(),
-                    progress.mode(),
-                    !core.quorum().isVoter(progress.member()),
-                    progress.isRecentlyActive()))
+        .map(progress ->
+            new FollowerStatus(
+                progress.member(),
+                progress.matchIndex(),
+                progress.nextIndex(),
+                progress.mode(),
+                !core.quorum().isVoter(progress.member()),
+                progress.isRecentlyActive()))
         .toList();
   }
 

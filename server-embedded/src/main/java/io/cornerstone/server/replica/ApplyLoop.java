@@ -157,11 +157,10 @@ public final class ApplyLoop {
   public void expireWaiting(long startedBefore) {
     if (expiriesBegun.get() == expiriesDone.get()) {
       expiriesBegun.incrementAndGet();
-      execute(
-          () -> {
-            waiters.expire(startedBefore);
-            expiriesDone.incrementAndGet();
-          });
+      execute(() -> {
+        waiters.expire(startedBefore);
+        expiriesDone.incrementAndGet();
+      });
     }
   }
 
@@ -189,22 +188,21 @@ public final class ApplyLoop {
    * @param discard receives the old state machine, which is not written to any more
    */
   public void replace(StateMachine next, Consumer<StateMachine> discard) {
-    execute(
-        () -> {
-          isReplacing = true;
-          storeMeter.snapshotApplying(true);
-          final StateMachine old = replica.replace(next);
-          logins.replaced(old.applier().access(), replica.applier().access());
-          watches.replaceStore(replica.store());
-          members.accept(replica.applier());
-          waiters.applied(replica.appliedIndex());
-          defragmentation.storeReplaced();
-          afterReplacement.run();
-          compaction.begin();
-          discard.accept(old);
-          storeMeter.snapshotApplying(false);
-          isReplacing = false;
-        });
+    execute(() -> {
+      isReplacing = true;
+      storeMeter.snapshotApplying(true);
+      final StateMachine old = replica.replace(next);
+      logins.replaced(old.applier().access(), replica.applier().access());
+      watches.replaceStore(replica.store());
+      members.accept(replica.applier());
+      waiters.applied(replica.appliedIndex());
+      defragmentation.storeReplaced();
+      afterReplacement.run();
+      compaction.begin();
+      discard.accept(old);
+      storeMeter.snapshotApplying(false);
+      isReplacing = false;
+    });
   }
 
   /**

@@ -78,11 +78,10 @@ public final class OpenCalls {
   private void register(CompletableFuture<?> step, int counted) {
     final long number = last.incrementAndGet();
     open.put(number, step);
-    step.whenComplete(
-        (value, failure) -> {
-          open.remove(number);
-          count.addAndGet(-counted);
-        });
+    step.whenComplete((value, failure) -> {
+      open.remove(number);
+      count.addAndGet(-counted);
+    });
     if (isClosed) {
       refuse(step, EtcdError.STOPPED);
     }

@@ -78,11 +78,10 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
 
   @Override
   public void onCompleted() {
-    turn.execute(
-        () -> {
-          halfClosed = true;
-          sendAnswers();
-        });
+    turn.execute(() -> {
+      halfClosed = true;
+      sendAnswers();
+    });
   }
 
   private void renew(long leaseId, CompletableFuture<Long> lease) {

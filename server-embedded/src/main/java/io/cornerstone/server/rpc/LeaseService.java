@@ -61,11 +61,10 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
               request.getTTL() > Lessor.TTL_SECONDS_MAX, EtcdError.LEASE_TTL_TOO_LARGE);
           return admission
               .propose(CommandKind.LEASE_GRANT, completed(request), Quota.LEASE_COST)
-              .thenApply(
-                  outcome ->
-                      AdmissionCheck.response(outcome, LeaseGrantResponse.class).toBuilder()
-                          .setHeader(member.header(outcome.revision()))
-                          .build());
+              .thenApply(outcome ->
+                  AdmissionCheck.response(outcome, LeaseGrantResponse.class).toBuilder()
+                      .setHeader(member.header(outcome.revision()))
+                      .build());
         });
   }
 
@@ -88,11 +87,10 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         () ->
             admission
                 .propose(CommandKind.LEASE_REVOKE, request, 0)
-                .thenApply(
-                    outcome ->
-                        LeaseRevokeResponse.newBuilder()
-                            .setHeader(member.header(outcome.revision()))
-                            .build()));
+                .thenApply(outcome ->
+                    LeaseRevokeResponse.newBuilder()
+                        .setHeader(member.header(outcome.revision()))
+                        .build()));
   }
 
   @Override
@@ -109,11 +107,10 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase {
         observer,
         () ->
             readable(Callers.cancelWithCall(member.timeToLive(request.getID(), request.getKeys())))
-                .thenApply(
-                    found ->
-                        fitting(found).toBuilder()
-                            .setHeader(member.header(member.currentRevision()))
-                            .build()));
+                .thenApply(found ->
+                    fitting(found).toBuilder()
+                        .setHeader(member.header(member.currentRevision()))
+                        .build()));
   }
 
   private LeaseTimeToLiveResponse fitting(LeaseTimeToLiveResponse found) {

@@ -53,11 +53,10 @@ final class Logins {
       String user, String password, int number, Context call) {
     return Callers.cancelWithCall(member.read(true, () -> secret(user)))
         .thenCompose(secret -> Callers.in(call, () -> compare(user, password, secret)))
-        .exceptionallyCompose(
-            failure ->
-                number < ATTEMPTS_MAX && hasChanged(failure)
-                    ? Callers.in(call, () -> attempt(user, password, number + 1, call))
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            number < ATTEMPTS_MAX && hasChanged(failure)
+                ? Callers.in(call, () -> attempt(user, password, number + 1, call))
+                : CompletableFuture.failedFuture(failure));
   }
 
   private Secret secret(String user) {
@@ -69,13 +68,11 @@ final class Logins {
       String user, String password, Secret secret) {
     return passwords
         .matches(password, secret.hash())
-        .thenCompose(
-            matches -> {
-              KvValidation.refuseIf(!matches, EtcdError.AUTH_FAILED);
-              String token =
-                  member.tokens().create(user, secret.authRevision(), member.appliedIndex());
-              return confirm(user, token, secret.authRevision());
-            });
+        .thenCompose(matches -> {
+          KvValidation.refuseIf(!matches, EtcdError.AUTH_FAILED);
+          String token = member.tokens().create(user, secret.authRevision(), member.appliedIndex());
+          return confirm(user, token, secret.authRevision());
+        });
   }
 
   private CompletableFuture<AuthenticateResponse> confirm(

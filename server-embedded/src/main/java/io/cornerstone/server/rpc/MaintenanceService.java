@@ -95,11 +95,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         () ->
             admission
                 .propose(CommandKind.ALARM, request, 0)
-                .thenApply(
-                    outcome ->
-                        AdmissionCheck.response(outcome, AlarmResponse.class).toBuilder()
-                            .setHeader(member.header(outcome.revision()))
-                            .build()));
+                .thenApply(outcome ->
+                    AdmissionCheck.response(outcome, AlarmResponse.class).toBuilder()
+                        .setHeader(member.header(outcome.revision()))
+                        .build()));
   }
 
   /**
@@ -113,12 +112,11 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
         () ->
             member
                 .hash(0)
-                .thenApply(
-                    hash ->
-                        HashResponse.newBuilder()
-                            .setHeader(member.header(member.currentRevision()))
-                            .setHash(hash.hash())
-                            .build()));
+                .thenApply(hash ->
+                    HashResponse.newBuilder()
+                        .setHeader(member.header(member.currentRevision()))
+                        .setHash(hash.hash())
+                        .build()));
   }
 
   @Override

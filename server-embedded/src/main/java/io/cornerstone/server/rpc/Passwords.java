@@ -60,14 +60,13 @@ final class Passwords {
    * time, so that the time does not tell which users exist.
    */
   CompletableFuture<Boolean> matches(String password, ByteString hash) {
-    return run(
-        () -> {
-          if (hash.isEmpty()) {
-            Bcrypt.hash(password, cost);
-            return false;
-          }
-          return Bcrypt.matches(password, hash.toStringUtf8());
-        });
+    return run(() -> {
+      if (hash.isEmpty()) {
+        Bcrypt.hash(password, cost);
+        return false;
+      }
+      return Bcrypt.matches(password, hash.toStringUtf8());
+    });
   }
 
   private <T> CompletableFuture<T> run(Supplier<T> work) {
@@ -78,13 +77,12 @@ final class Passwords {
     CompletableFuture<T> result = new CompletableFuture<>();
     threads
         .get(Math.floorMod(next.getAndIncrement(), threads.size()))
-        .execute(
-            () -> {
-              waiting.decrementAndGet();
-              if (!result.isDone()) { // Its call may have ended while it waited.
-                finish(result, work);
-              }
-            });
+        .execute(() -> {
+          waiting.decrementAndGet();
+          if (!result.isDone()) { // Its call may have ended while it waited.
+            finish(result, work);
+          }
+        });
     return Callers.cancelWithCall(result);
   }
 

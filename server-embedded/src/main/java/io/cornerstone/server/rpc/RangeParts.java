@@ -101,23 +101,21 @@ final class RangeParts {
                 Callers.act(
                     caller -> isFirst ? member.range(page, caller) : member.page(page, caller)));
     var unused =
-        result.whenComplete(
-            (found, failure) ->
-                turn.execute(
-                    () -> {
-                      reading = false;
-                      if (found != null) {
-                        found(found);
-                      } else if (comesInParts() && keys > 1 && isTooLarge(failure)) {
-                        keys = 1;
-                        read();
-                      } else {
-                        fail(
-                            failure == null
-                                ? new NullPointerException("neither result nor failure")
-                                : failure);
-                      }
-                    }));
+        result.whenComplete((found, failure) ->
+            turn.execute(() -> {
+              reading = false;
+              if (found != null) {
+                found(found);
+              } else if (comesInParts() && keys > 1 && isTooLarge(failure)) {
+                keys = 1;
+                read();
+              } else {
+                fail(
+                    failure == null
+                        ? new NullPointerException("neither result nor failure")
+                        : failure);
+              }
+            }));
   }
 
   private static boolean isTooLarge(@Nullable Throwable failure) {

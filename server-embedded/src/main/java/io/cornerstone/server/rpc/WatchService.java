@@ -80,11 +80,10 @@ final class WatchService implements BindableService {
     WatchStream stream = member.watches().open(sink);
     client.disableAutoRequest();
     client.setOnReadyThreshold(UNSENT_BYTES_MAX);
-    client.setOnReadyHandler(
-        () -> {
-          sink.resumeRequests();
-          stream.ready();
-        });
+    client.setOnReadyHandler(() -> {
+      sink.resumeRequests();
+      stream.ready();
+    });
     client.setOnCancelHandler(stream::close);
     client.setOnCloseHandler(stream::close);
     client.request(IN_FLIGHT_MAX);

@@ -59,10 +59,9 @@ enum SignMethod {
     return Arrays.stream(values())
         .filter(method -> method.id().equals(id))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new InvalidKeyException(
-                    "auth: invalid auth options: sign-method must be one of "
-                        + String.join(", ", Arrays.stream(values()).map(SignMethod::id).toList())));
+        .orElseThrow(() ->
+            new InvalidKeyException(
+                "auth: invalid auth options: sign-method must be one of "
+                    + String.join(", ", Arrays.stream(values()).map(SignMethod::id).toList())));
   }
 }

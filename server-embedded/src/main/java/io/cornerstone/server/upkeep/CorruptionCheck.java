@@ -43,11 +43,10 @@ public final class CorruptionCheck {
   public CompletableFuture<Void> compareWithPeers() {
     return hashes
         .here(0)
-        .thenCompose(
-            own ->
-                hashes
-                    .others(own.revision())
-                    .thenAccept(others -> refuse(HashComparison.different(own, others), own)));
+        .thenCompose(own ->
+            hashes
+                .others(own.revision())
+                .thenAccept(others -> refuse(HashComparison.different(own, others), own)));
   }
 
   private void refuse(List<Long> different, PeerHash own) {
@@ -69,16 +68,15 @@ public final class CorruptionCheck {
             return;
           }
           check()
-              .whenComplete(
-                  (done, failure) -> {
-                    if (failure != null) {
-                      log.warn(
-                          "data not compared: member={} reason={}",
-                          member.name(),
-                          failure.getMessage());
-                    }
-                    every(pause);
-                  });
+              .whenComplete((done, failure) -> {
+                if (failure != null) {
+                  log.warn(
+                      "data not compared: member={} reason={}",
+                      member.name(),
+                      failure.getMessage());
+                }
+                every(pause);
+              });
         });
   }
 
@@ -86,18 +84,14 @@ public final class CorruptionCheck {
   private CompletableFuture<Void> check() {
     return hashes
         .here(0)
-        .thenCompose(
-            before ->
-                hashes
-                    .others(before.revision())
-                    .thenCompose(
-                        others ->
-                            hashes
-                                .hereConfirmed()
-                                .thenApply(
-                                    after ->
-                                        HashComparison.suspects(
-                                            member.memberId(), before, after, others))))
+        .thenCompose(before ->
+            hashes
+                .others(before.revision())
+                .thenCompose(others ->
+                    hashes
+                        .hereConfirmed()
+                        .thenApply(after ->
+                            HashComparison.suspects(member.memberId(), before, after, others))))
         .thenCompose(this::raiseAlarms);
   }
 

@@ -15,14 +15,13 @@ final class HashComparison {
    */
   static List<Long> different(PeerHash own, Map<Long, PeerHash> others) {
     final List<Long> different = new ArrayList<>();
-    others.forEach(
-        (member, hash) -> {
-          if (hash.compactRevision() == own.compactRevision()
-              && hash.revision() == own.revision()
-              && hash.hash() != own.hash()) {
-            different.add(member);
-          }
-        });
+    others.forEach((member, hash) -> {
+      if (hash.compactRevision() == own.compactRevision()
+          && hash.revision() == own.revision()
+          && hash.hash() != own.hash()) {
+        different.add(member);
+      }
+    });
     return different;
   }
 
@@ -37,15 +36,14 @@ final class HashComparison {
   static List<Long> suspects(
       long self, PeerHash before, PeerHash after, Map<Long, PeerHash> others) {
     final List<Long> suspects = new ArrayList<>(different(before, others));
-    others.forEach(
-        (member, hash) -> {
-          final boolean isAhead =
-              hash.currentRevision() > after.currentRevision()
-                  || hash.compactRevision() > after.compactRevision();
-          if (isAhead && !suspects.contains(member)) {
-            suspects.add(member);
-          }
-        });
+    others.forEach((member, hash) -> {
+      final boolean isAhead =
+          hash.currentRevision() > after.currentRevision()
+              || hash.compactRevision() > after.compactRevision();
+      if (isAhead && !suspects.contains(member)) {
+        suspects.add(member);
+      }
+    });
     if (!different(before, Map.of(self, after)).isEmpty()) {
       suspects.add(self);
     }

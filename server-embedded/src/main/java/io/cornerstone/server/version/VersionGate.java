@@ -58,16 +58,15 @@ public final class VersionGate {
     if (!result.isDone()) {
       self.members()
           .thenCompose(members -> raise(needed, members, log))
-          .whenComplete(
-              (raised, failure) -> {
-                if (failure != null) {
-                  complete(result, raised, failure);
-                } else if (!result.isDone()) {
-                  final CompletableFuture<Outcome> proposed = log.propose(kind, payload, identity);
-                  proposed.whenComplete((outcome, refusal) -> complete(result, outcome, refusal));
-                  result.whenComplete((outcome, refusal) -> proposed.cancel(false));
-                }
-              });
+          .whenComplete((raised, failure) -> {
+            if (failure != null) {
+              complete(result, raised, failure);
+            } else if (!result.isDone()) {
+              final CompletableFuture<Outcome> proposed = log.propose(kind, payload, identity);
+              proposed.whenComplete((outcome, refusal) -> complete(result, outcome, refusal));
+              result.whenComplete((outcome, refusal) -> proposed.cancel(false));
+            }
+          });
     }
     return result;
   }
@@ -99,11 +98,10 @@ public final class VersionGate {
       final long id = peers.get(i).getID();
       calls[i] =
           self.ask(id, mark)
-              .thenAccept(
-                  version -> {
-                    known.peerRuns(id, version);
-                    answers.put(id, version);
-                  });
+              .thenAccept(version -> {
+                known.peerRuns(id, version);
+                answers.put(id, version);
+              });
     }
     return CompletableFuture.allOf(calls).handle((done, unreachable) -> answers);
   }
@@ -129,16 +127,15 @@ public final class VersionGate {
 
   private CompletableFuture<Void> mark(int needed, List<Member> peers) {
     return ask(peers, needed)
-        .thenAccept(
-            answers -> {
-              for (Member peer : peers) {
-                final Integer version = answers.get(peer.getID());
-                if (version == null) {
-                  throw refusal(needed, peer, "has stopped answering");
-                }
-                requireVersion(needed, peer, version);
-              }
-            });
+        .thenAccept(answers -> {
+          for (Member peer : peers) {
+            final Integer version = answers.get(peer.getID());
+            if (version == null) {
+              throw refusal(needed, peer, "has stopped answering");
+            }
+            requireVersion(needed, peer, version);
+          }
+        });
   }
 
   private boolean isSelf(Member member) {

@@ -239,13 +239,12 @@ public final class Wal implements AutoCloseable {
         start,
         this.start,
         last);
-    guarded(
-        () -> {
-          records.put(start);
-          this.start = start;
-          writeBatch();
-          files.deleteUpTo(Math.min(index, keptAfter));
-        });
+    guarded(() -> {
+      records.put(start);
+      this.start = start;
+      writeBatch();
+      files.deleteUpTo(Math.min(index, keptAfter));
+    });
   }
 
   /** Deletes the segments that a compaction has kept, if they only have entries up to the index. */
@@ -276,16 +275,15 @@ public final class Wal implements AutoCloseable {
         start,
         this.start);
     Invariant.check(hardState.term() >= this.hardState.term(), "the term falls to %s", hardState);
-    guarded(
-        () -> {
-          records.clear();
-          hardStateChanged = false;
-          this.start = start;
-          this.hardState = hardState;
-          last = start.last();
-          beginSegment(true);
-          files.deleteAllButLast();
-        });
+    guarded(() -> {
+      records.clear();
+      hardStateChanged = false;
+      this.start = start;
+      this.hardState = hardState;
+      last = start.last();
+      beginSegment(true);
+      files.deleteAllButLast();
+    });
   }
 
   /** Syncs appended data, unless the log has failed. Idempotent. */

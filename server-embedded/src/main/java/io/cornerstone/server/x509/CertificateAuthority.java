@@ -181,11 +181,10 @@ public final class CertificateAuthority {
   private static byte[] alternativeNames(List<String> hosts) {
     return Der.sequence(
         hosts.stream()
-            .map(
-                host ->
-                    InetAddresses.isInetAddress(host)
-                        ? Der.value(0x87, InetAddresses.forString(host).getAddress())
-                        : Der.value(0x82, host.getBytes(StandardCharsets.US_ASCII)))
+            .map(host ->
+                InetAddresses.isInetAddress(host)
+                    ? Der.value(0x87, InetAddresses.forString(host).getAddress())
+                    : Der.value(0x82, host.getBytes(StandardCharsets.US_ASCII)))
             .toArray(byte[][]::new));
   }
 

@@ -406,11 +406,10 @@ final class TxnTest {
   void aReadTransactionOvertakenByACompactionRestarts() {
     write("a", "1");
     final TxnRequest request = txn().addSuccess(op(key("a"))).addSuccess(op(key("b"))).build();
-    engine.beforeNextRead(
-        () -> {
-          run(txn().addSuccess(op(put("a", "2"))).addSuccess(op(put("b", "2"))));
-          apply(CommandKind.COMPACT, compact(3));
-        });
+    engine.beforeNextRead(() -> {
+      run(txn().addSuccess(op(put("a", "2"))).addSuccess(op(put("b", "2"))));
+      apply(CommandKind.COMPACT, compact(3));
+    });
     assertThat(show(read(request)))
         .isEqualTo("yes[range:3 1 a=2(2,3,2), range:3 1 b=2(3,3,1)] at 3");
   }

@@ -118,11 +118,10 @@ abstract class Instances {
     public void ask(String url, Report report) {
       final Instance called = url.equals(cannotCall) ? null : reachable.get(url);
       if (called != null && called.hasOtherSecret != hasOtherSecret) {
-        calls.add(
-            () -> {
-              autopilot.refused(url, now);
-              autopilot.answered(url, report, null, now);
-            });
+        calls.add(() -> {
+          autopilot.refused(url, now);
+          autopilot.answered(url, report, null, now);
+        });
         return;
       }
       if (refusing.contains(url) && !reachable.containsKey(url)) {

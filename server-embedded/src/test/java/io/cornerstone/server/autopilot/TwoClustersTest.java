@@ -23,11 +23,10 @@ class TwoClustersTest extends ModelClusters {
     assertThat(site.serving()).as(site.trace()).hasSize(2);
     assertThat(List.of(one, other))
         .as(site.trace())
-        .allMatch(
-            side ->
-                side.stream()
-                    .flatMap(host -> host.warnings.stream())
-                    .anyMatch(line -> line.contains(APART)));
+        .allMatch(side ->
+            side.stream()
+                .flatMap(host -> host.warnings.stream())
+                .anyMatch(line -> line.contains(APART)));
   }
 
   @Test
@@ -144,9 +143,8 @@ class TwoClustersTest extends ModelClusters {
     final List<ModelHost> old = form("a");
     final List<ModelHost> young = form("b");
     final List<String> pair = List.of(leader(young).url, leader(old).url);
-    cut(
-        (from, to) ->
-            pair.equals(List.of(from, to)) || (isCutBothWays && pair.equals(List.of(to, from))));
+    cut((from, to) ->
+        pair.equals(List.of(from, to)) || (isCutBothWays && pair.equals(List.of(to, from))));
     showAll();
     site.pass(90);
     assertBothWarn(old, young);

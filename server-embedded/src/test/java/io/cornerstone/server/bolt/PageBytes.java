@@ -26,12 +26,11 @@ final class PageBytes {
 
   private static FileLayout pass(
       BoltWriter writer, NavigableMap<String, NavigableMap<byte[], byte[]>> buckets) {
-    buckets.forEach(
-        (name, entries) -> {
-          writer.beginBucket();
-          entries.forEach(writer::put);
-          writer.endBucket(name);
-        });
+    buckets.forEach((name, entries) -> {
+      writer.beginBucket();
+      entries.forEach(writer::put);
+      writer.endBucket(name);
+    });
     return writer.finish();
   }
 

@@ -84,10 +84,9 @@ class ServerRunIT {
             });
     Waits.get(run.ready(), Duration.ofMinutes(1));
     SerialExecutor failing = created.join().serial("failing");
-    failing.execute(
-        () -> {
-          throw new IllegalStateException("on purpose");
-        });
+    failing.execute(() -> {
+      throw new IllegalStateException("on purpose");
+    });
     Waits.until("the failure", () -> run.leaderId() == 0);
 
     run.kill();

@@ -373,12 +373,11 @@ class DataDirectoryCrashTest {
     final List<SimDisk> images = new ArrayList<>();
     killed
         .faults()
-        .setHook(
-            (kind, path) -> {
-              for (int i = 0; i < 2 && CHANGES_OF_NAMES.contains(kind); i++) {
-                images.add(killed.crash(random));
-              }
-            });
+        .setHook((kind, path) -> {
+          for (int i = 0; i < 2 && CHANGES_OF_NAMES.contains(kind); i++) {
+            images.add(killed.crash(random));
+          }
+        });
     openAndCheck(killed, acknowledged);
     for (SimDisk image : images) {
       openAndCheck(image, acknowledged);

@@ -50,10 +50,9 @@ class InitialClusterTest {
 
   @Test
   void twoFoundersCannotShareUrls() {
-    assertThatThrownBy(
-            () ->
-                InitialCluster.of(
-                    "a", Map.of("a", List.of("http://x:1"), "b", List.of("http://x:1")), "token"))
+    assertThatThrownBy(() ->
+            InitialCluster.of(
+                "a", Map.of("a", List.of("http://x:1"), "b", List.of("http://x:1")), "token"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("same peer URLs");
   }

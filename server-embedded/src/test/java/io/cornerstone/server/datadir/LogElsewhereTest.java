@@ -106,12 +106,11 @@ class LogElsewhereTest {
   @Test
   void aRestoreThatFailsInItsLastStepLeavesNoLog() throws IOException {
     disk.faults()
-        .setHook(
-            (kind, path) -> {
-              if (kind == SimFaults.Kind.RENAME && path.endsWith("member")) {
-                throw new IOException("on purpose");
-              }
-            });
+        .setHook((kind, path) -> {
+          if (kind == SimFaults.Kind.RENAME && path.endsWith("member")) {
+            throw new IOException("on purpose");
+          }
+        });
 
     assertThatThrownBy(() -> RestoredDirectory.create(disk, DATA, ELSEWHERE, FOUNDING, any -> {}))
         .hasMessage("on purpose");

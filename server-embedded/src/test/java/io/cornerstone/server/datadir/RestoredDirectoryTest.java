@@ -25,13 +25,12 @@ class RestoredDirectoryTest {
   void changesOnlyTheContentOfTheVolume() throws IOException {
     final SimDisk disk = volume();
     disk.faults()
-        .setHook(
-            (kind, path) -> {
-              final boolean isInside = path.startsWith(VOLUME) && !path.equals(VOLUME);
-              if (kind.isChange() && kind != SimFaults.Kind.SYNC_DIRECTORY && !isInside) {
-                throw new IOException("read-only file system: " + path);
-              }
-            });
+        .setHook((kind, path) -> {
+          final boolean isInside = path.startsWith(VOLUME) && !path.equals(VOLUME);
+          if (kind.isChange() && kind != SimFaults.Kind.SYNC_DIRECTORY && !isInside) {
+            throw new IOException("read-only file system: " + path);
+          }
+        });
 
     restore(disk);
 

@@ -83,11 +83,10 @@ final class FileDiskTest extends DiskContract {
           new ThreadScheduler((name, failure) -> reads.completeExceptionally(failure))) {
         scheduler
             .serial("reader")
-            .execute(
-                () -> {
-                  reader.set(Thread.currentThread());
-                  reads.complete(readUntil(done, file, content.capacity()));
-                });
+            .execute(() -> {
+              reader.set(Thread.currentThread());
+              reads.complete(readUntil(done, file, content.capacity()));
+            });
         for (int i = 0; i < 300; i++) {
           Thread thread = reader.get();
           if (thread != null) {

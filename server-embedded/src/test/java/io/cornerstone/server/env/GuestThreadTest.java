@@ -82,11 +82,10 @@ final class GuestThreadTest {
   @Test
   void closingWaitsForAGuest() throws Exception {
     Thread closer =
-        new Thread(
-            () -> {
-              executor.close();
-              seen.add("closed " + executor.hasEnded());
-            });
+        new Thread(() -> {
+          executor.close();
+          seen.add("closed " + executor.hasEnded());
+        });
     visit(
         () -> {
           closer.start();

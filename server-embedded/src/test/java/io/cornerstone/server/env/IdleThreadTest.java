@@ -90,11 +90,10 @@ final class IdleThreadTest {
   void aGuestNeedsNoThreadAndCloseWaitsForIt() {
     AtomicBoolean hasClosed = new AtomicBoolean();
     Thread closer =
-        new Thread(
-            () -> {
-              executor.close();
-              hasClosed.set(true);
-            });
+        new Thread(() -> {
+          executor.close();
+          hasClosed.set(true);
+        });
     Runnable task =
         () -> {
           closer.start();

@@ -21,13 +21,12 @@ class LentDiskTest {
     var unused = lent.lock(LOCK);
     final DiskFile file = lent.create(Path.of("/file"));
     disk.faults()
-        .setHook(
-            (kind, path) -> {
-              if (kind == SimFaults.Kind.SYNC) {
-                lent.close();
-                assertThatThrownBy(() -> disk.lock(LOCK)).isInstanceOf(IOException.class);
-              }
-            });
+        .setHook((kind, path) -> {
+          if (kind == SimFaults.Kind.SYNC) {
+            lent.close();
+            assertThatThrownBy(() -> disk.lock(LOCK)).isInstanceOf(IOException.class);
+          }
+        });
 
     file.sync();
 

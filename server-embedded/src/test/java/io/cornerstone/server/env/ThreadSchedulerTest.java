@@ -38,10 +38,9 @@ final class ThreadSchedulerTest {
       executor.execute(() -> seen.add(number));
     }
     CompletableFuture<String> thread = new CompletableFuture<>();
-    executor.execute(
-        () ->
-            thread.complete(
-                Thread.currentThread().getName() + " " + Thread.currentThread().isDaemon()));
+    executor.execute(() ->
+        thread.complete(
+            Thread.currentThread().getName() + " " + Thread.currentThread().isDaemon()));
     assertThat(thread.get(10, TimeUnit.SECONDS)).isEqualTo("raft-a true");
     assertThat(seen).hasSize(1000).isSorted();
   }
@@ -57,17 +56,15 @@ final class ThreadSchedulerTest {
     for (int p = 0; p < producers; p++) {
       scheduler
           .serial("producer-" + p)
-          .execute(
-              () -> {
-                await(start);
-                for (int i = 0; i < each; i++) {
-                  executor.execute(
-                      () -> {
-                        count[0]++;
-                        last.countDown();
-                      });
-                }
+          .execute(() -> {
+            await(start);
+            for (int i = 0; i < each; i++) {
+              executor.execute(() -> {
+                count[0]++;
+                last.countDown();
               });
+            }
+          });
     }
     assertThat(last.await(20, TimeUnit.SECONDS)).isTrue();
     assertThat(count[0]).isEqualTo(producers * each);
@@ -83,14 +80,13 @@ final class ThreadSchedulerTest {
   }
 
   private static void bounce(SerialExecutor to, SerialExecutor back, int left, CountDownLatch end) {
-    to.execute(
-        () -> {
-          if (left == 0) {
-            end.countDown();
-          } else {
-            bounce(back, to, left - 1, end);
-          }
-        });
+    to.execute(() -> {
+      if (left == 0) {
+        end.countDown();
+      } else {
+        bounce(back, to, left - 1, end);
+      }
+    });
   }
 
   @Test
@@ -144,10 +140,9 @@ final class ThreadSchedulerTest {
   void reportsWhatATaskThrowsAndGoesOn() throws Exception {
     SerialExecutor executor = scheduler.serial("fragile");
     CompletableFuture<Boolean> after = new CompletableFuture<>();
-    executor.execute(
-        () -> {
-          throw new IllegalStateException("boom");
-        });
+    executor.execute(() -> {
+      throw new IllegalStateException("boom");
+    });
     executor.schedule(
         Duration.ZERO,
         () -> {
@@ -164,21 +159,19 @@ final class ThreadSchedulerTest {
     CountDownLatch running = new CountDownLatch(1);
     CountDownLatch goOn = new CountDownLatch(1);
     List<String> seen = Collections.synchronizedList(new ArrayList<>());
-    executor.execute(
-        () -> {
-          running.countDown();
-          await(goOn);
-          seen.add("running");
-        });
+    executor.execute(() -> {
+      running.countDown();
+      await(goOn);
+      seen.add("running");
+    });
     executor.execute(() -> seen.add("waiting"));
     assertThat(running.await(10, TimeUnit.SECONDS)).isTrue();
     SerialExecutor closer = scheduler.serial("closer");
     CompletableFuture<Boolean> closed = new CompletableFuture<>();
-    closer.execute(
-        () -> {
-          executor.close();
-          closed.complete(true);
-        });
+    closer.execute(() -> {
+      executor.close();
+      closed.complete(true);
+    });
     goOn.countDown();
     assertThat(closed.get(10, TimeUnit.SECONDS)).isTrue();
     executor.execute(() -> seen.add("refused"));
@@ -191,12 +184,11 @@ final class ThreadSchedulerTest {
   void anExecutorMayCloseItselfAndTheScheduler() throws Exception {
     SerialExecutor executor = scheduler.serial("self");
     CompletableFuture<Boolean> closed = new CompletableFuture<>();
-    executor.execute(
-        () -> {
-          executor.close();
-          scheduler.close();
-          closed.complete(true);
-        });
+    executor.execute(() -> {
+      executor.close();
+      scheduler.close();
+      closed.complete(true);
+    });
     assertThat(closed.get(10, TimeUnit.SECONDS)).isTrue();
     assertThatThrownBy(() -> scheduler.serial("late"))
         .isInstanceOf(Invariant.InvariantViolation.class);
@@ -214,11 +206,10 @@ final class ThreadSchedulerTest {
             Duration.ofSeconds(5),
             Duration.ofMillis(5),
             closed -> {});
-    executor.execute(
-        () -> {
-          running.countDown();
-          await(goOn);
-        });
+    executor.execute(() -> {
+      running.countDown();
+      await(goOn);
+    });
     assertThat(running.await(10, TimeUnit.SECONDS)).isTrue();
     executor.close();
     assertThat(uncaught).containsExactly("stuck: stuck did not end within PT0.005S");
@@ -230,11 +221,10 @@ final class ThreadSchedulerTest {
   void anInterruptedCallerStillWaitsForTheRunningTask() throws Exception {
     SerialExecutor executor = scheduler.serial("busy");
     CountDownLatch running = new CountDownLatch(1);
-    executor.execute(
-        () -> {
-          running.countDown();
-          LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-        });
+    executor.execute(() -> {
+      running.countDown();
+      LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+    });
     assertThat(running.await(10, TimeUnit.SECONDS)).isTrue();
     Thread.currentThread().interrupt();
     executor.close();

@@ -32,20 +32,18 @@ class GatewayCallTest {
               new Routes()
                   .add(
                       "/watch",
-                      Route.any(
-                          exchange ->
-                              GatewayCall.begin(
-                                  ServerMethodDefinition.create(
-                                      WatchGrpc.getWatchMethod(), this::watch),
-                                  exchange)))
+                      Route.any(exchange ->
+                          GatewayCall.begin(
+                              ServerMethodDefinition.create(
+                                  WatchGrpc.getWatchMethod(), this::watch),
+                              exchange)))
                   .add(
                       "/stream",
-                      Route.any(
-                          exchange ->
-                              GatewayCall.begin(
-                                  ServerMethodDefinition.create(
-                                      LeaseGrpc.getLeaseKeepAliveMethod(), this::start),
-                                  exchange))),
+                      Route.any(exchange ->
+                          GatewayCall.begin(
+                              ServerMethodDefinition.create(
+                                  LeaseGrpc.getLeaseKeepAliveMethod(), this::start),
+                              exchange))),
               new HttpRules(Set.of(), Set.of(), 1000),
               new HttpLoad(MemoryBudget.ofHeap())));
   private @Nullable ServerCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call;

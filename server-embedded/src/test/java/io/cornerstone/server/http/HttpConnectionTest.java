@@ -31,11 +31,10 @@ class HttpConnectionTest {
       new Routes()
           .add(
               "/now",
-              Route.get(
-                  exchange -> {
-                    exchange.respond(200, Exchange.TEXT, "ok");
-                    return RequestBody.IGNORED;
-                  }))
+              Route.get(exchange -> {
+                exchange.respond(200, Exchange.TEXT, "ok");
+                return RequestBody.IGNORED;
+              }))
           .add(NEVER_ANSWERED, Route.any(this::keep))
           .add("/stream", Route.any(exchange -> new Stream(keep(exchange))));
   private @Nullable Exchange kept;

@@ -37,10 +37,9 @@ class ReadMemoryTest {
 
   private Place runNext() {
     final PendingRead<?> read = waiting.remove();
-    read.run(
-        fault -> {
-          throw new AssertionError(fault);
-        });
+    read.run(fault -> {
+      throw new AssertionError(fault);
+    });
     return read.place();
   }
 

@@ -53,13 +53,12 @@ class FounderAnswersTest {
   private static List<Member> members(String words) {
     return Stream.of(words.split(" "))
         .filter(word -> !word.isEmpty())
-        .map(
-            word ->
-                Member.newBuilder()
-                    .setID(id(word))
-                    .addAllClientURLs(word.contains("s") ? List.of("http://a:1") : List.of())
-                    .setIsLearner(word.contains("l"))
-                    .build())
+        .map(word ->
+            Member.newBuilder()
+                .setID(id(word))
+                .addAllClientURLs(word.contains("s") ? List.of("http://a:1") : List.of())
+                .setIsLearner(word.contains("l"))
+                .build())
         .toList();
   }
 

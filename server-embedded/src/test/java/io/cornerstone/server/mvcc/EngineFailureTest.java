@@ -25,10 +25,9 @@ final class EngineFailureTest {
 
   @Test
   void anEngineFailureIsRethrown() {
-    engine.beforeNextRead(
-        () -> {
-          throw new IllegalStateException("broken disk");
-        });
+    engine.beforeNextRead(() -> {
+      throw new IllegalStateException("broken disk");
+    });
     assertThatThrownBy(() -> store.range(key("a").build())).hasMessage("broken disk");
   }
 

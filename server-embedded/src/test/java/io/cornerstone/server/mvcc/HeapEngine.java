@@ -162,12 +162,11 @@ public final class HeapEngine implements Engine {
   private static SortedMap<String, SortedMap<ByteString, ByteString>> copyOf(
       SortedMap<String, SortedMap<ByteString, ByteString>> buckets) {
     final SortedMap<String, SortedMap<ByteString, ByteString>> copy = new TreeMap<>();
-    buckets.forEach(
-        (name, bucket) -> {
-          final SortedMap<ByteString, ByteString> entries = newBucket();
-          entries.putAll(bucket);
-          copy.put(name, entries);
-        });
+    buckets.forEach((name, bucket) -> {
+      final SortedMap<ByteString, ByteString> entries = newBucket();
+      entries.putAll(bucket);
+      copy.put(name, entries);
+    });
     return copy;
   }
 

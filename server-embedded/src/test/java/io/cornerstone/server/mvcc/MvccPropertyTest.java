@@ -131,17 +131,15 @@ final class MvccPropertyTest {
   private void compact() {
     final long revision = model.current() - random.nextInt(30) + random.nextInt(3);
     final Object expected =
-        answer(
-            () -> {
-              model.compact(revision);
-              return "done";
-            });
+        answer(() -> {
+          model.compact(revision);
+          return "done";
+        });
     final Object actual =
-        answer(
-            () -> {
-              store.compact(revision);
-              return "done";
-            });
+        answer(() -> {
+          store.compact(revision);
+          return "done";
+        });
     assertThat(actual).isEqualTo(expected);
   }
 
@@ -211,27 +209,24 @@ final class MvccPropertyTest {
     final long until = from + random.nextInt(10);
     final int revisionsMax = 1 + random.nextInt(6);
     final Object expected =
-        answer(
-            () -> {
-              if (from < model.compactRevision()) {
-                throw new RefusedException(EtcdError.COMPACTED);
-              }
-              final long first = Math.max(2, from);
-              final long last =
-                  Math.min(Math.min(until, model.current()), first + revisionsMax - 1);
-              final List<Event> events = new ArrayList<>();
-              for (long revision = first; revision <= last; revision++) {
-                events.addAll(model.events(revision));
-              }
-              return settled(events) + " to " + last;
-            });
+        answer(() -> {
+          if (from < model.compactRevision()) {
+            throw new RefusedException(EtcdError.COMPACTED);
+          }
+          final long first = Math.max(2, from);
+          final long last = Math.min(Math.min(until, model.current()), first + revisionsMax - 1);
+          final List<Event> events = new ArrayList<>();
+          for (long revision = first; revision <= last; revision++) {
+            events.addAll(model.events(revision));
+          }
+          return settled(events) + " to " + last;
+        });
     final Object actual =
-        answer(
-            () -> {
-              final List<Event> events = new ArrayList<>();
-              final long last = store.history(from, until, revisionsMax, events::add);
-              return settled(events) + " to " + last;
-            });
+        answer(() -> {
+          final List<Event> events = new ArrayList<>();
+          final long last = store.history(from, until, revisionsMax, events::add);
+          return settled(events) + " to " + last;
+        });
     assertThat(actual).isEqualTo(expected);
   }
 

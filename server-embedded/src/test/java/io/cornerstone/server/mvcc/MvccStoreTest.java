@@ -389,16 +389,15 @@ final class MvccStoreTest {
   void aFailureOfTheVisitorIsRethrown() {
     put("a", "1");
     put("a", "2");
-    assertThatThrownBy(
-            () ->
-                store.history(
-                    2,
-                    3,
-                    10,
-                    event -> {
-                      compactWhole(3);
-                      throw new IllegalStateException("mine");
-                    }))
+    assertThatThrownBy(() ->
+            store.history(
+                2,
+                3,
+                10,
+                event -> {
+                  compactWhole(3);
+                  throw new IllegalStateException("mine");
+                }))
         .hasMessage("mine");
   }
 

@@ -24,12 +24,11 @@ class EventLoopsTest {
     final EventLoops loops = EventLoops.start("stalled");
     final CompletableFuture<Void> stall = new CompletableFuture<>();
     final BlockingQueue<Thread> stalled = new LinkedBlockingQueue<>();
-    loops.onEachThread(
-        () ->
-            () -> {
-              stalled.add(Thread.currentThread());
-              stall.join();
-            });
+    loops.onEachThread(() ->
+        () -> {
+          stalled.add(Thread.currentThread());
+          stall.join();
+        });
     final Thread thread = stalled.take();
     try {
       loops.close(Duration.ofMillis(1));

@@ -104,13 +104,12 @@ class GrpcPeerNetworkIT {
     final Message second = new Message.Heartbeat(4, 5, 6);
     final CompletableFuture<Void> isBusy = new CompletableFuture<>();
     final CompletableFuture<Void> isFirstSent = new CompletableFuture<>();
-    one.peerLoop.onEachThread(
-        () ->
-            () -> {
-              isBusy.complete(null);
-              isFirstSent.join();
-              one.network().send(2, List.of(second));
-            });
+    one.peerLoop.onEachThread(() ->
+        () -> {
+          isBusy.complete(null);
+          isFirstSent.join();
+          one.network().send(2, List.of(second));
+        });
     isBusy.join();
     one.network().send(2, List.of(BEAT));
     isFirstSent.complete(null);

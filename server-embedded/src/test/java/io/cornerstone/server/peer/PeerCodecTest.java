@@ -193,18 +193,17 @@ class PeerCodecTest {
     final com.google.protobuf.Message.Builder builder = known.toBuilder();
     known
         .getAllFields()
-        .forEach(
-            (field, value) -> {
-              if (value instanceof com.google.protobuf.Message inner) {
-                builder.setField(field, withUnknownFields(inner));
-              } else if (value instanceof List<?> all) {
-                for (int i = 0; i < all.size(); i++) {
-                  if (all.get(i) instanceof com.google.protobuf.Message inner) {
-                    builder.setRepeatedField(field, i, withUnknownFields(inner));
-                  }
-                }
+        .forEach((field, value) -> {
+          if (value instanceof com.google.protobuf.Message inner) {
+            builder.setField(field, withUnknownFields(inner));
+          } else if (value instanceof List<?> all) {
+            for (int i = 0; i < all.size(); i++) {
+              if (all.get(i) instanceof com.google.protobuf.Message inner) {
+                builder.setRepeatedField(field, i, withUnknownFields(inner));
               }
-            });
+            }
+          }
+        });
     final UnknownFieldSet.Field later =
         UnknownFieldSet.Field.newBuilder()
             .addVarint(7)

@@ -101,15 +101,14 @@ class PeerConnectionsIT {
 
   private static EpollSocketChannelConfig connection(Side from, URI to) throws Exception {
     final SingleThreadEventLoop loop = (SingleThreadEventLoop) from.peerLoop.timers();
-    return loop.submit(
-            () ->
-                Streams.stream(loop.registeredChannelsIterator())
-                    .filter(EpollSocketChannel.class::isInstance)
-                    .map(EpollSocketChannel.class::cast)
-                    .filter(one -> one.isActive() && one.remoteAddress().getPort() == to.getPort())
-                    .findFirst()
-                    .orElseThrow()
-                    .config())
+    return loop.submit(() ->
+            Streams.stream(loop.registeredChannelsIterator())
+                .filter(EpollSocketChannel.class::isInstance)
+                .map(EpollSocketChannel.class::cast)
+                .filter(one -> one.isActive() && one.remoteAddress().getPort() == to.getPort())
+                .findFirst()
+                .orElseThrow()
+                .config())
         .get();
   }
 

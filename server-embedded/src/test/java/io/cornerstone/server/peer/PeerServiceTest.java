@@ -63,12 +63,11 @@ class PeerServiceTest {
 
   @Test
   void snapshotThatEndsBeforeItsHeaderIsNoLongerInProgress() {
-    fromPeer(
-        () -> {
-          StreamObserver<SnapshotPart> broken = service.installSnapshot(new Answers<>());
-          assertThat(transfers).hasValue(1);
-          broken.onError(Status.CANCELLED.asRuntimeException());
-        });
+    fromPeer(() -> {
+      StreamObserver<SnapshotPart> broken = service.installSnapshot(new Answers<>());
+      assertThat(transfers).hasValue(1);
+      broken.onError(Status.CANCELLED.asRuntimeException());
+    });
     assertThat(transfers).hasValue(0);
   }
 

@@ -45,10 +45,9 @@ final class Side implements PeerHandler, AutoCloseable {
   final EventLoops loops;
   final EventLoops peerLoop;
   private final ThreadScheduler scheduler =
-      new ThreadScheduler(
-          (name, failure) -> {
-            throw new AssertionError(name, failure);
-          });
+      new ThreadScheduler((name, failure) -> {
+        throw new AssertionError(name, failure);
+      });
   private final MutableHandlerRegistry services = new MutableHandlerRegistry();
   private final Server server;
   final Queue<Message> received = new ConcurrentLinkedQueue<>();

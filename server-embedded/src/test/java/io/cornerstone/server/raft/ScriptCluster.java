@@ -40,11 +40,8 @@ final class ScriptCluster {
   private final List<String> output = new ArrayList<>();
   private final SortedMap<Long, ScriptMember> members = new TreeMap<>();
   private final Map<Link, Deque<Message>> underWay =
-      new TreeMap<>(
-          (a, b) ->
-              a.from() != b.from()
-                  ? Long.compare(a.from(), b.from())
-                  : Long.compare(a.to(), b.to()));
+      new TreeMap<>((a, b) ->
+          a.from() != b.from() ? Long.compare(a.from(), b.from()) : Long.compare(a.to(), b.to()));
   private final Set<String> cut = new TreeSet<>();
 
   /** Runs one line and returns its output. */

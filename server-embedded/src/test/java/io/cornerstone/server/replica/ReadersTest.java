@@ -75,15 +75,14 @@ class ReadersTest {
   void aLongReadHoldsUpNoOther() {
     final List<CompletableFuture<String>> others = new ArrayList<>();
     final CompletableFuture<String> longRead =
-        read(
-            () -> {
-              for (int i = 0; i < 10; i++) {
-                others.add(read(() -> "short"));
-              }
-              runFreeThreads();
-              assertThat(others).allMatch(CompletableFuture::isDone);
-              return "long";
-            });
+        read(() -> {
+          for (int i = 0; i < 10; i++) {
+            others.add(read(() -> "short"));
+          }
+          runFreeThreads();
+          assertThat(others).allMatch(CompletableFuture::isDone);
+          return "long";
+        });
     runFreeThreads();
     assertThat(longRead).isCompletedWithValue("long");
   }

@@ -28,11 +28,10 @@ class BcryptTest {
 
   @Test
   void checksTheHashesOfAnotherImplementation() {
-    STORED.forEach(
-        (password, hash) -> {
-          assertThat(Bcrypt.matches(password, hash)).as(password).isTrue();
-          assertThat(Bcrypt.matches("y" + password, hash)).as(password).isFalse();
-        });
+    STORED.forEach((password, hash) -> {
+      assertThat(Bcrypt.matches(password, hash)).as(password).isTrue();
+      assertThat(Bcrypt.matches("y" + password, hash)).as(password).isFalse();
+    });
   }
 
   @Test

@@ -134,23 +134,21 @@ public final class FakeMember implements MemberApi, AutoCloseable {
           new RefusedException(EtcdError.REQUEST_TOO_MANY_REQUESTS));
     }
     boolean isLate = isNextLate.getAndSet(false);
-    return onApply(
-        () -> {
-          long index = applier.applied().index() + 1;
-          Command sent = new Command(index, kind, identity, payload);
-          Outcome outcome =
-              applier.apply(new LogPosition(TERM, index), Command.decode(sent.encode()));
-          if (outcome.error() != null) {
-            throw new RefusedException(outcome.error());
-          }
-          if (!outcome.events().isEmpty()) {
-            hub.publish(outcome.revision(), outcome.events());
-          }
-          if (isLate) {
-            throw new RefusedException(EtcdError.TIMEOUT);
-          }
-          return outcome;
-        });
+    return onApply(() -> {
+      long index = applier.applied().index() + 1;
+      Command sent = new Command(index, kind, identity, payload);
+      Outcome outcome = applier.apply(new LogPosition(TERM, index), Command.decode(sent.encode()));
+      if (outcome.error() != null) {
+        throw new RefusedException(outcome.error());
+      }
+      if (!outcome.events().isEmpty()) {
+        hub.publish(outcome.revision(), outcome.events());
+      }
+      if (isLate) {
+        throw new RefusedException(EtcdError.TIMEOUT);
+      }
+      return outcome;
+    });
   }
 
   @Override
@@ -193,21 +191,19 @@ public final class FakeMember implements MemberApi, AutoCloseable {
   @Override
   public CompletableFuture<Void> defragment() {
     calls.add("defragment");
-    return onApply(
-        () -> {
-          engine.beginDefragment();
-          return null;
-        });
+    return onApply(() -> {
+      engine.beginDefragment();
+      return null;
+    });
   }
 
   @Override
   public CompletableFuture<Engine.View> view() {
-    return onApply(
-        () -> {
-          applier.commit();
-          openViews.incrementAndGet();
-          return counted(engine.view());
-        });
+    return onApply(() -> {
+      applier.commit();
+      openViews.incrementAndGet();
+      return counted(engine.view());
+    });
   }
 
   private Engine.View counted(Engine.View view) {
@@ -249,16 +245,15 @@ public final class FakeMember implements MemberApi, AutoCloseable {
 
   @Override
   public CompletableFuture<LeaseTimeToLiveResponse> timeToLive(long leaseId, boolean keys) {
-    return onApply(
-        () -> {
-          Lessor.TimeToLive found = applier.lessor().timeToLive(leaseId, keys, 0);
-          return LeaseTimeToLiveResponse.newBuilder()
-              .setID(leaseId)
-              .setTTL(found.remainingSeconds())
-              .setGrantedTTL(found.grantedTtl())
-              .addAllKeys(found.keys())
-              .build();
-        });
+    return onApply(() -> {
+      Lessor.TimeToLive found = applier.lessor().timeToLive(leaseId, keys, 0);
+      return LeaseTimeToLiveResponse.newBuilder()
+          .setID(leaseId)
+          .setTTL(found.remainingSeconds())
+          .setGrantedTTL(found.grantedTtl())
+          .addAllKeys(found.keys())
+          .build();
+    });
   }
 
   @Override
@@ -284,12 +279,11 @@ public final class FakeMember implements MemberApi, AutoCloseable {
   @Override
   public CompletableFuture<Outcome> logIn(Login login) {
     return propose(CommandKind.AUTHENTICATE, login.encode(), Identity.SERVER)
-        .whenComplete(
-            (outcome, failure) -> {
-              if (failure == null) {
-                tokens.activate(login.token(), login.user());
-              }
-            });
+        .whenComplete((outcome, failure) -> {
+          if (failure == null) {
+            tokens.activate(login.token(), login.user());
+          }
+        });
   }
 
   private <T> CompletableFuture<T> onApply(Supplier<T> work) {

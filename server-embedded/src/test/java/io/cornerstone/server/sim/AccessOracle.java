@@ -36,11 +36,10 @@ final class AccessOracle {
     this.world = world;
     world
         .network()
-        .observe(
-            (from, message) -> {
-              world.oracles().sent(from, message);
-              note(message);
-            });
+        .observe((from, message) -> {
+          world.oracles().sent(from, message);
+          note(message);
+        });
   }
 
   /** With several voters, every committed entry was sent. */

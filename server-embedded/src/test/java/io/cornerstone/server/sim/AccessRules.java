@@ -120,10 +120,8 @@ record AccessRules(
   /** The permissions of a role for other ranges. */
   private Set<Permission> others(String role, Permission range) {
     final Set<Permission> others = new HashSet<>(roles.getOrDefault(role, Set.of()));
-    others.removeIf(
-        known ->
-            known.getKey().equals(range.getKey())
-                && known.getRangeEnd().equals(range.getRangeEnd()));
+    others.removeIf(known ->
+        known.getKey().equals(range.getKey()) && known.getRangeEnd().equals(range.getRangeEnd()));
     return others;
   }
 
@@ -150,10 +148,9 @@ record AccessRules(
         || (caller.authRevision() >= revision
             && users.getOrDefault(caller.user(), Set.of()).stream()
                 .flatMap(role -> roles.getOrDefault(role, Set.of()).stream())
-                .filter(
-                    permission ->
-                        permission.getPermType() == type
-                            || permission.getPermType() == Permission.Type.READWRITE)
+                .filter(permission ->
+                    permission.getPermType() == type
+                        || permission.getPermType() == Permission.Type.READWRITE)
                 .anyMatch(permission -> includes(permission, key)));
   }
 

@@ -53,9 +53,8 @@ class CorruptionCheckTest {
     assertThat(put("b")).isCompleted();
     world
         .members()
-        .forEach(
-            member ->
-                story.running(member).maintenance().checkForCorruption(Duration.ofSeconds(10)));
+        .forEach(member ->
+            story.running(member).maintenance().checkForCorruption(Duration.ofSeconds(10)));
     world.run(30 * SimWorld.SECOND);
     final AlarmMember alarm =
         AlarmMember.newBuilder().setMemberID(victim.id()).setAlarm(AlarmType.CORRUPT).build();
@@ -96,9 +95,8 @@ class CorruptionCheckTest {
     startAll();
     world
         .members()
-        .forEach(
-            member ->
-                story.running(member).maintenance().checkForCorruption(Duration.ofSeconds(1)));
+        .forEach(member ->
+            story.running(member).maintenance().checkForCorruption(Duration.ofSeconds(1)));
     world.members().forEach(member -> story.running(member).maintenance().compactByRevisions(5));
     for (int i = 0; i < 20; i++) {
       assertThat(put("key" + i % 7)).isCompleted();

@@ -238,15 +238,13 @@ class EtcdStorageIssuesTest {
         "another leader",
         () ->
             story.world().members().stream()
-                .anyMatch(
-                    member ->
-                        member != paused
-                            && story.life(member).probe().status().leader() == member.id()));
+                .anyMatch(member ->
+                    member != paused
+                        && story.life(member).probe().status().leader() == member.id()));
     final SimMember next =
         story.world().members().stream()
-            .filter(
-                member ->
-                    member != paused && story.life(member).probe().status().leader() == member.id())
+            .filter(member ->
+                member != paused && story.life(member).probe().status().leader() == member.id())
             .findFirst()
             .orElseThrow();
     final long written = story.put(next, "k");

@@ -55,12 +55,11 @@ class FailOverTest {
     fleet
         .site()
         .network()
-        .observe(
-            (from, message) -> {
-              if (from == follower.memberId() && message instanceof Message.ForwardedProposals) {
-                fleet.site().events().after(1, () -> leader.kill(false));
-              }
-            });
+        .observe((from, message) -> {
+          if (from == follower.memberId() && message instanceof Message.ForwardedProposals) {
+            fleet.site().events().after(1, () -> leader.kill(false));
+          }
+        });
 
     final CompletableFuture<Outcome> write = put(follower);
     fleet.site().run(3 * SECOND / 2);

@@ -259,11 +259,10 @@ class FailingDisksSimulationTest {
 
   private void assertServes(Fleet fleet) {
     final int before = fleet.acknowledgedWrites();
-    site.traced(
-        () ->
-            site.await(
-                "all voters, and writes",
-                () -> fleet.isWhole() && fleet.acknowledgedWrites() > before + 5));
+    site.traced(() ->
+        site.await(
+            "all voters, and writes",
+            () -> fleet.isWhole() && fleet.acknowledgedWrites() > before + 5));
     fleet.checkWrites();
   }
 }

@@ -129,11 +129,10 @@ final class Fleet {
     machines
         .get(site.random().nextInt(machines.size()))
         .member()
-        .ifPresent(
-            member ->
-                member
-                    .propose(CommandKind.PUT, put, Identity.SERVER)
-                    .thenAccept(outcome -> acknowledge(outcome.revision(), key, lost)));
+        .ifPresent(member ->
+            member
+                .propose(CommandKind.PUT, put, Identity.SERVER)
+                .thenAccept(outcome -> acknowledge(outcome.revision(), key, lost)));
   }
 
   private void acknowledge(long revision, String key, long lost) {
@@ -167,13 +166,12 @@ final class Fleet {
             .max()
             .orElse(0);
     return machines.stream()
-        .filter(
-            machine ->
-                machine
-                    .member()
-                    .map(RunningMember::raftStatus)
-                    .filter(status -> status.role() == Role.LEADER && status.term() == term)
-                    .isPresent())
+        .filter(machine ->
+            machine
+                .member()
+                .map(RunningMember::raftStatus)
+                .filter(status -> status.role() == Role.LEADER && status.term() == term)
+                .isPresent())
         .findFirst();
   }
 

@@ -46,11 +46,10 @@ class IdleMemberTest {
     assertThat(sent)
         .hasOnlyElementsOfTypes(Message.Heartbeat.class, Message.HeartbeatResponse.class);
     assertThat(sent.size()).as("messages").isLessThanOrEqualTo((2 + followers) * TICKS);
-    before.forEach(
-        (member, start) ->
-            assertThat(firings(member) - start)
-                .as("timer firings")
-                .isLessThanOrEqualTo(TICKS + (member.equals(leader) ? SCANS : 0)));
+    before.forEach((member, start) ->
+        assertThat(firings(member) - start)
+            .as("timer firings")
+            .isLessThanOrEqualTo(TICKS + (member.equals(leader) ? SCANS : 0)));
   }
 
   private long firings(SimMember member) {

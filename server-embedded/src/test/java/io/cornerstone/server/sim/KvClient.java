@@ -196,11 +196,10 @@ final class KvClient {
     workload.answer(
         member
             .defragment()
-            .exceptionallyCompose(
-                failure ->
-                    failure instanceof Engine.RewriteFailedException
-                        ? CompletableFuture.completedFuture(null)
-                        : CompletableFuture.failedFuture(failure)),
+            .exceptionallyCompose(failure ->
+                failure instanceof Engine.RewriteFailedException
+                    ? CompletableFuture.completedFuture(null)
+                    : CompletableFuture.failedFuture(failure)),
         (done, error) -> start());
   }
 

@@ -135,12 +135,11 @@ class LostDiskSimulationTest {
 
     assertThat(lines)
         .hasSize(2)
-        .allSatisfy(
-            line ->
-                assertThat(line)
-                    .contains(Long.toHexString(absent.id()), "member remove", "force-new-cluster")
-                    .contains("stop all members") // This one would prevent the forced start.
-                    .doesNotContain(Long.toHexString(present.id())));
+        .allSatisfy(line ->
+            assertThat(line)
+                .contains(Long.toHexString(absent.id()), "member remove", "force-new-cluster")
+                .contains("stop all members") // This one would prevent the forced start.
+                .doesNotContain(Long.toHexString(present.id())));
   }
 
   /** A founder that has published its URLs must not look like one that has lost its disk. */

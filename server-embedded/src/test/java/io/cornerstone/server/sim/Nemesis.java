@@ -121,11 +121,10 @@ final class Nemesis {
       case ISOLATE ->
           world
               .members()
-              .forEach(
-                  each -> {
-                    cut(member, each);
-                    cut(each, member);
-                  });
+              .forEach(each -> {
+                cut(member, each);
+                cut(each, member);
+              });
       case RESET -> world.network().reset(member.id(), other.id());
       case HUNG_CONNECTION -> world.network().hang(member.id(), other.id());
       case BAD_WEATHER -> world.network().setBad(true);

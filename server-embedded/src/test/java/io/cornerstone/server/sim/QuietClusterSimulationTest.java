@@ -243,17 +243,16 @@ class QuietClusterSimulationTest {
     calls.clear();
     site.run(60 * SECOND);
 
-    firings.forEach(
-        (one, before) -> {
-          final List<Call> own = calls.stream().filter(call -> call.from().equals(one)).toList();
-          final long toLeader = own.stream().filter(call -> call.url().equals(leader)).count();
-          assertThat(toLeader).as("calls to the leader").isLessThanOrEqualTo(61);
-          checkTenSecondsApart(own.stream().filter(call -> !call.url().equals(leader)).toList());
-          final int ofLeader = standbys().isEmpty() ? 61 : 4 * 61;
-          assertThat(one.timerFirings() - before)
-              .as("timer firings")
-              .isLessThanOrEqualTo(leads(one) ? ofLeader : 0);
-        });
+    firings.forEach((one, before) -> {
+      final List<Call> own = calls.stream().filter(call -> call.from().equals(one)).toList();
+      final long toLeader = own.stream().filter(call -> call.url().equals(leader)).count();
+      assertThat(toLeader).as("calls to the leader").isLessThanOrEqualTo(61);
+      checkTenSecondsApart(own.stream().filter(call -> !call.url().equals(leader)).toList());
+      final int ofLeader = standbys().isEmpty() ? 61 : 4 * 61;
+      assertThat(one.timerFirings() - before)
+          .as("timer firings")
+          .isLessThanOrEqualTo(leads(one) ? ofLeader : 0);
+    });
     assertThat(site.pulses() - pulses).as("pulses").isLessThanOrEqualTo(182L * standbys().size());
   }
 

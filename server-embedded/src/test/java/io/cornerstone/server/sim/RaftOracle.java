@@ -52,12 +52,11 @@ final class RaftOracle {
   /** A sole voter leads before its term is durable, so it may lead the same term again. */
   private void forgetTermsNobodyHeardOf(SimMember leader, long promised) {
     final Set<Long> unheard = new HashSet<>();
-    leaderOfTerm.forEach(
-        (term, member) -> {
-          if (member == leader.id() && term > promised) {
-            unheard.add(term);
-          }
-        });
+    leaderOfTerm.forEach((term, member) -> {
+      if (member == leader.id() && term > promised) {
+        unheard.add(term);
+      }
+    });
     if (!unheard.isEmpty()) {
       leaderOfTerm.keySet().removeAll(unheard);
       termBefore.keySet().removeIf(position -> unheard.contains(position.term()));

@@ -46,9 +46,8 @@ class RemovedMemberTest {
         () ->
             story.world().members().stream()
                 .filter(member -> member != leader && member != follower)
-                .allMatch(
-                    member ->
-                        story.running(member).currentRevision() == story.world().ledger().last()));
+                .allMatch(member ->
+                    story.running(member).currentRevision() == story.world().ledger().last()));
   }
 
   private static void remove(Scenario story, SimMember at, SimMember leaving) {

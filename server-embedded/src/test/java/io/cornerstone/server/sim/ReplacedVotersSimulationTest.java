@@ -25,80 +25,73 @@ class ReplacedVotersSimulationTest {
 
   @TestFactory
   Stream<DynamicTest> twoVotersThatDieFiveSecondsApartCostNoMajority() {
-    return seeds(
-        run -> {
-          // The network could otherwise spend four of the five seconds on copying the data.
-          run.site.network().makeTransfersQuick();
-          run.anyVoter().kill(false);
-          final List<SimInstance> others = run.voters();
-          run.site.run(5 * SECOND);
-          run.site.shuffled(others).get(0).kill(false);
-          run.checkHeals();
-        });
+    return seeds(run -> {
+      // The network could otherwise spend four of the five seconds on copying the data.
+      run.site.network().makeTransfersQuick();
+      run.anyVoter().kill(false);
+      final List<SimInstance> others = run.voters();
+      run.site.run(5 * SECOND);
+      run.site.shuffled(others).get(0).kill(false);
+      run.checkHeals();
+    });
   }
 
   @TestFactory
   Stream<DynamicTest> aSuccessorMayDieAtAnyStep() {
-    return seeds(
-        run -> {
-          run.anyVoter().kill(false);
-          final List<SimInstance> others = run.voters();
-          run.site.await("a learner", () -> run.members().size() == 3);
-          run.site.run(run.site.random().nextLong(2 * SECOND));
-          run.members().stream()
-              .filter(one -> !others.contains(one))
-              .forEach(one -> one.kill(false));
-          run.checkHeals();
-        });
+    return seeds(run -> {
+      run.anyVoter().kill(false);
+      final List<SimInstance> others = run.voters();
+      run.site.await("a learner", () -> run.members().size() == 3);
+      run.site.run(run.site.random().nextLong(2 * SECOND));
+      run.members().stream().filter(one -> !others.contains(one)).forEach(one -> one.kill(false));
+      run.checkHeals();
+    });
   }
 
   @TestFactory
   Stream<DynamicTest> aStandbyReplacesAVoterWhoseDiskHangs() {
-    return seeds(
-        run -> {
-          final SimInstance sick = run.anyVoter();
-          sick.hang(run.anyHang(), 60 * SECOND);
-          run.site.run(25 * SECOND);
+    return seeds(run -> {
+      final SimInstance sick = run.anyVoter();
+      sick.hang(run.anyHang(), 60 * SECOND);
+      run.site.run(25 * SECOND);
 
-          assertThat(sick.state().orElseThrow().isMember()).as("it has given up its id").isFalse();
-          for (SimInstance one : run.fleet.machines()) {
-            assertThat(one.isReady()).isTrue();
-            assertThat(one.status().tolerance()).extracting("voters").isEqualTo(1);
-            assertThat(one.status().targets().peerUrls()).hasSize(3).doesNotContain(sick.url());
-          }
-          run.site.run(40 * SECOND);
-          assertThat(sick.member()).isEmpty();
-          run.checkHeals();
-        });
+      assertThat(sick.state().orElseThrow().isMember()).as("it has given up its id").isFalse();
+      for (SimInstance one : run.fleet.machines()) {
+        assertThat(one.isReady()).isTrue();
+        assertThat(one.status().tolerance()).extracting("voters").isEqualTo(1);
+        assertThat(one.status().targets().peerUrls()).hasSize(3).doesNotContain(sick.url());
+      }
+      run.site.run(40 * SECOND);
+      assertThat(sick.member()).isEmpty();
+      run.checkHeals();
+    });
   }
 
   @TestFactory
   Stream<DynamicTest> noVoterIsReplacedWhileAllDisksStallTogether() {
-    return seeds(
-        run -> {
-          final List<SimInstance> before = run.voters();
-          for (int i = 0; i < 4; i++) {
-            before.forEach(one -> one.hang(Hang.WHOLE_DISK, 15 * SECOND));
-            run.site.run(15 * SECOND + run.site.random().nextLong(SECOND));
-          }
-          run.checkHeals();
-          assertThat(run.voters()).isEqualTo(before);
-        });
+    return seeds(run -> {
+      final List<SimInstance> before = run.voters();
+      for (int i = 0; i < 4; i++) {
+        before.forEach(one -> one.hang(Hang.WHOLE_DISK, 15 * SECOND));
+        run.site.run(15 * SECOND + run.site.random().nextLong(SECOND));
+      }
+      run.checkHeals();
+      assertThat(run.voters()).isEqualTo(before);
+    });
   }
 
   @TestFactory
   Stream<DynamicTest> votesStopMovingIfEachDiskStallsInTurn() {
-    return seeds(
-        run -> {
-          final Set<Long> ids = new HashSet<>();
-          for (int i = 0; i < 7; i++) {
-            run.voters().forEach(one -> ids.add(one.state().orElseThrow().id()));
-            run.anyVoter().hang(Hang.WHOLE_DISK, 20 * SECOND);
-            run.site.run(25 * SECOND);
-          }
-          assertThat(ids).as("each instance has had one member").hasSize(6);
-          run.checkHeals();
-        });
+    return seeds(run -> {
+      final Set<Long> ids = new HashSet<>();
+      for (int i = 0; i < 7; i++) {
+        run.voters().forEach(one -> ids.add(one.state().orElseThrow().id()));
+        run.anyVoter().hang(Hang.WHOLE_DISK, 20 * SECOND);
+        run.site.run(25 * SECOND);
+      }
+      assertThat(ids).as("each instance has had one member").hasSize(6);
+      run.checkHeals();
+    });
   }
 
   private static Stream<DynamicTest> seeds(Consumer<Run> scenario) {
@@ -121,17 +114,16 @@ class ReplacedVotersSimulationTest {
     }
 
     void play(Consumer<Run> scenario) {
-      site.traced(
-          () -> {
-            fleet.machines().forEach(SimInstance::start);
-            site.await("all voters", fleet::isWhole);
-            site.run(5 * SECOND + site.random().nextLong(SECOND));
-            try {
-              scenario.accept(this);
-            } catch (AssertionError e) {
-              throw site.failure(String.valueOf(e.getMessage()), e);
-            }
-          });
+      site.traced(() -> {
+        fleet.machines().forEach(SimInstance::start);
+        site.await("all voters", fleet::isWhole);
+        site.run(5 * SECOND + site.random().nextLong(SECOND));
+        try {
+          scenario.accept(this);
+        } catch (AssertionError e) {
+          throw site.failure(String.valueOf(e.getMessage()), e);
+        }
+      });
     }
 
     List<SimInstance> members() {

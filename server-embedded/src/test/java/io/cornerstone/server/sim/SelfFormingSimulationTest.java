@@ -20,11 +20,10 @@ class SelfFormingSimulationTest {
   @TestFactory
   Stream<DynamicTest> oneClusterKeepsItsWritesAndRegainsItsVoters() {
     return SimSeeds.chosenOr(4, 200).stream()
-        .map(
-            seed ->
-                DynamicTest.dynamicTest(
-                    "seed " + seed,
-                    () -> assertThat(FleetRun.run(seed).acknowledgedWrites()).isGreaterThan(10)));
+        .map(seed ->
+            DynamicTest.dynamicTest(
+                "seed " + seed,
+                () -> assertThat(FleetRun.run(seed).acknowledgedWrites()).isGreaterThan(10)));
   }
 
   @TestFactory

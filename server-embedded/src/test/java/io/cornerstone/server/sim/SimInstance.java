@@ -166,10 +166,9 @@ final class SimInstance {
   /** Whether it runs a member that lists itself as a voter. */
   boolean isVoter() {
     return member().stream()
-        .anyMatch(
-            own ->
-                own.members().stream()
-                    .anyMatch(one -> one.getID() == own.memberId() && !one.getIsLearner()));
+        .anyMatch(own ->
+            own.members().stream()
+                .anyMatch(one -> one.getID() == own.memberId() && !one.getIsLearner()));
   }
 
   /** Whether its member lists this one. */
@@ -190,11 +189,10 @@ final class SimInstance {
     final Targets targets = status().targets();
     return site.machines().stream()
         .filter(other -> site.areConnected(this, other))
-        .filter(
-            other ->
-                targets.peerUrls().contains(other.url)
-                    || (targets.clientUrls().contains(other.url + "0")
-                        && (other.equals(this) || fleet.hasOpenClientPorts())))
+        .filter(other ->
+            targets.peerUrls().contains(other.url)
+                || (targets.clientUrls().contains(other.url + "0")
+                    && (other.equals(this) || fleet.hasOpenClientPorts())))
         .flatMap(other -> other.member().stream())
         .filter(
             member -> state().stream().anyMatch(s -> s.cluster().clusterId() == member.clusterId()))
@@ -275,13 +273,10 @@ final class SimInstance {
 
   private boolean isCatchingUp() {
     return member().filter(own -> !own.ready().isDone() && own.raftStatus().leader() != 0).stream()
-        .anyMatch(
-            own ->
-                own.members().stream()
-                    .anyMatch(
-                        one ->
-                            one.getID() == own.memberId()
-                                && one.getClientURLsList().contains(url + "0")));
+        .anyMatch(own ->
+            own.members().stream()
+                .anyMatch(one ->
+                    one.getID() == own.memberId() && one.getClientURLsList().contains(url + "0")));
   }
 
   private Report sent(Report report) {
@@ -399,10 +394,9 @@ final class SimInstance {
       fleet
           .settings()
           .snapshots()
-          .ifPresent(
-              folder ->
-                  new Housekeeping(loop::member, clock, scheduler.serial("upkeep-" + name))
-                      .writeSnapshots(folder, SNAPSHOT_INTERVAL));
+          .ifPresent(folder ->
+              new Housekeeping(loop::member, clock, scheduler.serial("upkeep-" + name))
+                  .writeSnapshots(folder, SNAPSHOT_INTERVAL));
     }
 
     /** A server that is closed does this too. */

@@ -86,12 +86,11 @@ final class Site {
   /** Runs a scenario, with the log lines of the instances in the trace. */
   void traced(Runnable scenario) {
     final ServerLog.Sink before =
-        ServerLog.copyTo(
-            (level, line, cause) -> {
-              if (line.contains(": name=")) {
-                trace(line);
-              }
-            });
+        ServerLog.copyTo((level, line, cause) -> {
+          if (line.contains(": name=")) {
+            trace(line);
+          }
+        });
     try {
       scenario.run();
     } finally {
@@ -175,14 +174,13 @@ final class Site {
             var unused =
                 to.get()
                     .called(report, () -> pulse(to.get(), from, result, onPulse))
-                    .whenComplete(
-                        (answer, lost) ->
-                            sendBack(
-                                to.get(),
-                                from,
-                                lost == null
-                                    ? () -> result.complete(answer)
-                                    : () -> result.cancel(false)));
+                    .whenComplete((answer, lost) ->
+                        sendBack(
+                            to.get(),
+                            from,
+                            lost == null
+                                ? () -> result.complete(answer)
+                                : () -> result.cancel(false)));
           } else if (isSameSide(from, to.get())) {
             result.completeExceptionally(new Host.OtherSecretException(url));
           }

@@ -240,11 +240,10 @@ class StallTest {
   /** A session at each member. The clients of the healthy ones also write and read. */
   private static List<SteadyClient> clientsAround(Scenario story, SimMember sick) {
     return story.world().members().stream()
-        .map(
-            member ->
-                member == sick
-                    ? SteadyClient.of(story, member)
-                    : SteadyClient.of(story, member).working())
+        .map(member ->
+            member == sick
+                ? SteadyClient.of(story, member)
+                : SteadyClient.of(story, member).working())
         .toList();
   }
 

@@ -85,16 +85,15 @@ final class SteadyClient {
     final CompletableFuture<Long> renewal = running().renewLease(leaseId);
     world.events().after(TTL_NANOS / 3, () -> renewal.cancel(false));
     var unused =
-        renewal.whenComplete(
-            (ttl, failure) -> {
-              if (failure != null) {
-                world.events().after(MILLI, this::renew);
-              } else if (ttl > 0 && hasSession()) {
-                renewed(sent);
-              } else {
-                wasLeaseGone = true;
-              }
-            });
+        renewal.whenComplete((ttl, failure) -> {
+          if (failure != null) {
+            world.events().after(MILLI, this::renew);
+          } else if (ttl > 0 && hasSession()) {
+            renewed(sent);
+          } else {
+            wasLeaseGone = true;
+          }
+        });
   }
 
   private void insist(Supplier<CompletableFuture<?>> call, Runnable next) {
@@ -104,16 +103,13 @@ final class SteadyClient {
     callSince = callSince < 0 ? now() : callSince;
     var unused =
         call.get()
-            .whenComplete(
-                (answer, failure) -> {
-                  if (failure == null) {
-                    longestNanos = longestCallNanos();
-                    callSince = -1;
-                  }
-                  world
-                      .events()
-                      .after(PAUSE_NANOS, failure == null ? next : () -> insist(call, next));
-                });
+            .whenComplete((answer, failure) -> {
+              if (failure == null) {
+                longestNanos = longestCallNanos();
+                callSince = -1;
+              }
+              world.events().after(PAUSE_NANOS, failure == null ? next : () -> insist(call, next));
+            });
   }
 
   private CompletableFuture<?> put() {

@@ -72,17 +72,16 @@ class StoppingMemberTest {
       final LoneMember member = start();
       assertThat(member.put("a", "")).isCompleted();
       disk.faults()
-          .setHook(
-              (kind, path) -> {
-                if (kind == SimFaults.Kind.SYNC && path.toString().contains("wal")) {
-                  disk.faults().setHook(null);
-                  if (isKilled) {
-                    member.running().kill();
-                  } else {
-                    member.running().close();
-                  }
-                }
-              });
+          .setHook((kind, path) -> {
+            if (kind == SimFaults.Kind.SYNC && path.toString().contains("wal")) {
+              disk.faults().setHook(null);
+              if (isKilled) {
+                member.running().kill();
+              } else {
+                member.running().close();
+              }
+            }
+          });
       assertThat(error(member.put("b", ""))).isEqualTo(EtcdError.STOPPED);
       assertThatThrownBy(this::start)
           .as("the directory stays locked")
@@ -112,10 +111,8 @@ class StoppingMemberTest {
     final LoneMember member = start();
     final int[] syncs = new int[1];
     disk.faults()
-        .setHook(
-            (kind, path) ->
-                syncs[0] +=
-                    kind == SimFaults.Kind.SYNC && path.toString().endsWith(".seg") ? 1 : 0);
+        .setHook((kind, path) ->
+            syncs[0] += kind == SimFaults.Kind.SYNC && path.toString().endsWith(".seg") ? 1 : 0);
     final String value = "v".repeat(1 << 20);
     for (int i = 0; i < 10; i++) {
       assertThat(member.put("k" + i, value)).isCompleted();

@@ -120,13 +120,12 @@ final class Workload {
    * error.
    */
   <T> void answer(CompletableFuture<T> call, Answer<T> client) {
-    call.whenComplete(
-        (value, failure) ->
-            world
-                .events()
-                .after(
-                    world.random().nextLong(ANSWER_NANOS_MAX),
-                    () -> client.accept(value, failure == null ? null : error(failure))));
+    call.whenComplete((value, failure) ->
+        world
+            .events()
+            .after(
+                world.random().nextLong(ANSWER_NANOS_MAX),
+                () -> client.accept(value, failure == null ? null : error(failure))));
   }
 
   private EtcdError error(Throwable failure) {

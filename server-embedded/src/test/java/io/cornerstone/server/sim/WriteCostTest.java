@@ -19,13 +19,12 @@ class WriteCostTest {
     story
         .world()
         .network()
-        .observe(
-            (member, message) -> {
-              if (!(message instanceof Message.Heartbeat
-                  || message instanceof Message.HeartbeatResponse)) {
-                count.incrementAndGet();
-              }
-            });
+        .observe((member, message) -> {
+          if (!(message instanceof Message.Heartbeat
+              || message instanceof Message.HeartbeatResponse)) {
+            count.incrementAndGet();
+          }
+        });
     assertThat(medianOfWritesAt(story.leader())).isEqualTo(6);
     assertThat(medianOfWritesAt(story.follower())).isEqualTo(7);
   }
@@ -37,11 +36,10 @@ class WriteCostTest {
           .running(member)
           .limits()
           .memory()
-          .lendTo(
-              () -> {
-                count.incrementAndGet();
-                return 0;
-              });
+          .lendTo(() -> {
+            count.incrementAndGet();
+            return 0;
+          });
     }
     assertThat(medianOfWritesAt(story.follower())).isLessThanOrEqualTo(20);
   }

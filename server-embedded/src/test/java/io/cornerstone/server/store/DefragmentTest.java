@@ -145,13 +145,12 @@ final class DefragmentTest {
     commit();
     List<SimDisk> images = new ArrayList<>();
     disk.faults()
-        .setHook(
-            (kind, path) -> {
-              if (kind != SimFaults.Kind.READ) {
-                Random random = new Random(TestSeeds.vary(images.size()));
-                images.add(random.nextBoolean() ? disk.kill() : disk.crash(random));
-              }
-            });
+        .setHook((kind, path) -> {
+          if (kind != SimFaults.Kind.READ) {
+            Random random = new Random(TestSeeds.vary(images.size()));
+            images.add(random.nextBoolean() ? disk.kill() : disk.crash(random));
+          }
+        });
     defragment();
     disk.faults().setHook(null);
     images.add(disk.crash(new Random(TestSeeds.vary(1))));

@@ -55,13 +55,12 @@ final class StoreCrashTest {
       SegmentEngine engine = script.engine();
       SimDisk current = disk;
       disk.faults()
-          .setHook(
-              (kind, path) -> {
-                if (random.nextInt(100) < imagePercent(kind)) {
-                  LogPosition synced = engine.synced(); // Before the image: it only grows.
-                  images.add(new Image(current.crash(random), synced));
-                }
-              });
+          .setHook((kind, path) -> {
+            if (random.nextInt(100) < imagePercent(kind)) {
+              LogPosition synced = engine.synced(); // Before the image: it only grows.
+              images.add(new Image(current.crash(random), synced));
+            }
+          });
       for (int i = random.nextInt(STEPS); i >= 0; i--) {
         script.step();
       }
@@ -89,14 +88,12 @@ final class StoreCrashTest {
     StoreScript script = new StoreScript(random, disk);
     List<Image> left = new ArrayList<>();
     disk.faults()
-        .setHook(
-            (kind, path) -> {
-              if (random.nextInt(100) < imagePercent(kind)) {
-                LogPosition synced = script.engine().synced();
-                left.add(
-                    new Image(random.nextInt(3) == 0 ? disk.crash(random) : disk.kill(), synced));
-              }
-            });
+        .setHook((kind, path) -> {
+          if (random.nextInt(100) < imagePercent(kind)) {
+            LogPosition synced = script.engine().synced();
+            left.add(new Image(random.nextInt(3) == 0 ? disk.crash(random) : disk.kill(), synced));
+          }
+        });
     fill(script, STEPS);
     disk.faults().setHook(null);
     for (Image first : left) {
@@ -104,12 +101,11 @@ final class StoreCrashTest {
       first
           .disk()
           .faults()
-          .setHook(
-              (kind, path) -> {
-                if (imagePercent(kind) > 0) {
-                  second.add(new Image(first.disk().crash(random), first.synced()));
-                }
-              });
+          .setHook((kind, path) -> {
+            if (imagePercent(kind) > 0) {
+              second.add(new Image(first.disk().crash(random), first.synced()));
+            }
+          });
       check(script, first);
       second.forEach(image -> check(script, image));
     }
@@ -168,12 +164,11 @@ final class StoreCrashTest {
     script
         .now()
         .changes
-        .forEach(
-            (revision, change) -> {
-              if (!script.now().hidden.contains(revision)) {
-                assertThat(engine.get(revision)).isEqualTo(change);
-              }
-            });
+        .forEach((revision, change) -> {
+          if (!script.now().hidden.contains(revision)) {
+            assertThat(engine.get(revision)).isEqualTo(change);
+          }
+        });
     engine.close();
     script.recover(disk.crash(random));
     assertThat(script.engine().committed().index()).isGreaterThanOrEqualTo(synced[0].index());

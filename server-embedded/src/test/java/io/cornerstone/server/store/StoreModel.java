@@ -76,16 +76,14 @@ final class StoreModel {
   }
 
   private void verifyRest(Engine engine) {
-    state.forEach(
-        (bucket, map) ->
-            assertThat(List.copyOf(engine.state(bucket).entrySet()))
-                .isEqualTo(List.copyOf(map.entrySet())));
-    changes.forEach(
-        (revision, change) -> {
-          if (!hidden.contains(revision)) {
-            assertThat(engine.get(revision)).isEqualTo(change);
-          }
-        });
+    state.forEach((bucket, map) ->
+        assertThat(List.copyOf(engine.state(bucket).entrySet()))
+            .isEqualTo(List.copyOf(map.entrySet())));
+    changes.forEach((revision, change) -> {
+      if (!hidden.contains(revision)) {
+        assertThat(engine.get(revision)).isEqualTo(change);
+      }
+    });
   }
 
   static List<Change> scan(Engine engine, Revision from, Revision until) {

@@ -169,12 +169,11 @@ final class StoreScript {
     if (from.compareTo(until) < 0) {
       now.changes
           .subMap(from, until)
-          .forEach(
-              (revision, change) -> {
-                if (!now.hidden.contains(revision)) {
-                  expected.add(change);
-                }
-              });
+          .forEach((revision, change) -> {
+            if (!now.hidden.contains(revision)) {
+              expected.add(change);
+            }
+          });
     }
     assertThat(StoreModel.scan(engine, from, until)).isEqualTo(expected);
     now.verify(engine);

@@ -34,11 +34,10 @@ final class WriterSyncsTest {
 
   WriterSyncsTest() throws IOException {
     disk.faults()
-        .setHook(
-            (kind, path) -> {
-              boolean isSync = kind == SimFaults.Kind.SYNC || kind == SimFaults.Kind.SYNC_DIRECTORY;
-              writerSyncs += isWriter && isSync ? 1 : 0;
-            });
+        .setHook((kind, path) -> {
+          boolean isSync = kind == SimFaults.Kind.SYNC || kind == SimFaults.Kind.SYNC_DIRECTORY;
+          writerSyncs += isWriter && isSync ? 1 : 0;
+        });
   }
 
   private void commit() {
@@ -139,13 +138,12 @@ final class WriterSyncsTest {
       int[] left = {nth};
       other
           .faults()
-          .setHook(
-              (kind, path) -> {
-                if (kind.toString().startsWith("SYNC") && --left[0] == 0) {
-                  aborted.abort();
-                  other.delete(Path.of("/other"));
-                }
-              });
+          .setHook((kind, path) -> {
+            if (kind.toString().startsWith("SYNC") && --left[0] == 0) {
+              aborted.abort();
+              other.delete(Path.of("/other"));
+            }
+          });
       assertThatThrownBy(aborted::sync).isInstanceOf(Engine.ClosedEngineException.class);
     }
   }
@@ -157,15 +155,12 @@ final class WriterSyncsTest {
     killMost();
     final boolean[] hasFailed = new boolean[1];
     disk.faults()
-        .setHook(
-            (kind, path) -> {
-              if (kind == SimFaults.Kind.SYNC
-                  && path.toString().endsWith(".tmp")
-                  && !hasFailed[0]) {
-                hasFailed[0] = true;
-                throw new IOException("simulated");
-              }
-            });
+        .setHook((kind, path) -> {
+          if (kind == SimFaults.Kind.SYNC && path.toString().endsWith(".tmp") && !hasFailed[0]) {
+            hasFailed[0] = true;
+            throw new IOException("simulated");
+          }
+        });
     for (int i = 0; i < 60; i++) {
       commit();
     }

@@ -196,11 +196,10 @@ class TlsAcceptorIT {
   private void awaitLog(String reason) {
     Waits.until(reason, () -> log.stream().anyMatch(line -> line.contains(reason)));
     assertThat(log)
-        .allMatch(
-            line ->
-                line.matches(
-                    "rejected connection on client endpoint: remote-addr=127.0.0.1:\\d+ error="
-                        + "[^\\n]*"));
+        .allMatch(line ->
+            line.matches(
+                "rejected connection on client endpoint: remote-addr=127.0.0.1:\\d+ error="
+                    + "[^\\n]*"));
   }
 
   @ParameterizedTest

@@ -77,10 +77,8 @@ class JwtKeysTest {
     generator.initialize(new ECGenParameterSpec("secp256r1"));
     final Path other = directory.resolve("other.pem");
     Files.writeString(other, pem("PUBLIC KEY", generator.generateKeyPair().getPublic()));
-    assertThatThrownBy(
-            () ->
-                JwtKeys.read(
-                    "ES256", Optional.of(KeyFiles.path("p256.pkcs8.pem")), Optional.of(other)))
+    assertThatThrownBy(() ->
+            JwtKeys.read("ES256", Optional.of(KeyFiles.path("p256.pkcs8.pem")), Optional.of(other)))
         .isInstanceOf(InvalidKeyException.class)
         .hasMessage("auth: public and private keys don't match");
   }

@@ -152,16 +152,15 @@ class SimpleTokensTest {
     for (int thread = 0; thread < 4; thread++) {
       final String user = "user-" + thread;
       runs.add(
-          threads.submit(
-              () -> {
-                for (int i = 0; i < 5000; i++) {
-                  final String token = user + "." + i;
-                  shared.activate(token, user);
-                  assertThat(shared.identify(token, 1)).contains(new Identity(user, 1));
-                  shared.revoke(user);
-                  assertThat(shared.identify(token, 1)).isEmpty();
-                }
-              }));
+          threads.submit(() -> {
+            for (int i = 0; i < 5000; i++) {
+              final String token = user + "." + i;
+              shared.activate(token, user);
+              assertThat(shared.identify(token, 1)).contains(new Identity(user, 1));
+              shared.revoke(user);
+              assertThat(shared.identify(token, 1)).isEmpty();
+            }
+          }));
     }
     for (Future<?> run : runs) {
       run.get(60, TimeUnit.SECONDS);

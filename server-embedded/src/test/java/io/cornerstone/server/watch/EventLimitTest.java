@@ -223,21 +223,18 @@ class EventLimitTest {
   }
 
   private void fillSmall() {
-    at.change(
-        txn ->
-            IntStream.range(0, SMALL_KEYS)
-                .forEach(i -> txn.set(bytes("k" + i % 2 + i), bytes(""), 0)));
+    at.change(txn ->
+        IntStream.range(0, SMALL_KEYS).forEach(i -> txn.set(bytes("k" + i % 2 + i), bytes(""), 0)));
   }
 
   @Test
   void eventThatCreatesAKeyHasNoPreviousVersion() {
     at.put("b", "old");
     RecordingSink sink = watch(watchKey("b").setPrevKv(true));
-    at.change(
-        txn -> {
-          txn.delete(bytes("a"), bytes("c"));
-          txn.set(bytes("b"), bytes("new"), 0);
-        });
+    at.change(txn -> {
+      txn.delete(bytes("a"), bytes("c"));
+      txn.set(bytes("b"), bytes("new"), 0);
+    });
 
     assertThat(RecordingSink.text(last(sink))).isEqualTo("#0@3 -b<old/3 b=new/3");
   }

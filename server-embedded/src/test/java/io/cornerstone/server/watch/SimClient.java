@@ -138,9 +138,8 @@ final class SimClient implements WatchSink {
   void checkComplete(long revision) {
     assertThat(asked).isEmpty();
     live.values()
-        .forEach(
-            watcher ->
-                assertThat(expected(watcher, watcher.deliveredUpTo + 1, revision)).isEmpty());
+        .forEach(watcher ->
+            assertThat(expected(watcher, watcher.deliveredUpTo + 1, revision)).isEmpty());
   }
 
   private List<Event> expected(Expectation watcher, long from, long until) {

@@ -205,12 +205,11 @@ class WatchHubTest {
   @Test
   void eventsOfOneRevisionComeTogetherAndInOrder() {
     watch(watchRange("a", "z"));
-    at.change(
-        txn -> {
-          txn.put(bytes("c"), bytes("1"), 0);
-          txn.put(bytes("a"), bytes("2"), 0);
-          txn.deleteRange(bytes("c"), ByteString.EMPTY);
-        });
+    at.change(txn -> {
+      txn.put(bytes("c"), bytes("1"), 0);
+      txn.put(bytes("a"), bytes("2"), 0);
+      txn.deleteRange(bytes("c"), ByteString.EMPTY);
+    });
     assertThat(sink.takeText()).containsExactly("#0@2 c=1/2 a=2/2 -c/2");
   }
 
@@ -239,12 +238,11 @@ class WatchHubTest {
     watches.request(create(watchRange("a", "z")));
     small.settle();
     client.take();
-    small.change(
-        txn -> {
-          for (int i = 0; i < 5; i++) {
-            txn.put(bytes("k" + i), bytes("x".repeat(250_000)), 0);
-          }
-        });
+    small.change(txn -> {
+      for (int i = 0; i < 5; i++) {
+        txn.put(bytes("k" + i), bytes("x".repeat(250_000)), 0);
+      }
+    });
     List<WatchResponse> parts =
         client.take().stream().filter(response -> response.getWatchId() == 0).toList();
     assertThat(parts.stream().map(WatchResponse::getEventsCount)).containsExactly(2, 2, 1);

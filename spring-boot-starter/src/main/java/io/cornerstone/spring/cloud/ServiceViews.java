@@ -101,23 +101,21 @@ final class ServiceViews implements AutoCloseable {
         new Service<>(client, prefix + service, new InstanceCodec(service)).discover(keeper);
     AtomicBoolean wasMissed = new AtomicBoolean();
     var unusedListener =
-        view.listen(
-            instances -> {
-              onChange.accept(service);
-              Catalog watched = catalog;
-              if (!instances.isEmpty() && wasMissed.getAndSet(false) && watched != null) {
-                watched.onServices.run();
-              }
-            });
+        view.listen(instances -> {
+          onChange.accept(service);
+          Catalog watched = catalog;
+          if (!instances.isEmpty() && wasMissed.getAndSet(false) && watched != null) {
+            watched.onServices.run();
+          }
+        });
     var unusedEnd = view.ended().whenComplete((result, failure) -> onChange.accept(service));
     CompletableFuture<?> firstRead =
         Calls.within(client.config().callTimeout(), view.ready())
-            .thenAccept(
-                isRead -> {
-                  if (!isRead) {
-                    LOG.warn("{} has no known instances until the cluster answers", service);
-                  }
-                });
+            .thenAccept(isRead -> {
+              if (!isRead) {
+                LOG.warn("{} has no known instances until the cluster answers", service);
+              }
+            });
     return new View(view, firstRead, wasMissed);
   }
 

@@ -80,15 +80,13 @@ final class ImportListener implements ApplicationListener<ApplicationPreparedEve
       binder
           .bind("logging.level", Bindable.mapOf(String.class, LogLevel.class))
           .orElseGet(Map::of)
-          .forEach(
-              (name, level) -> {
-                LoggerGroup group = groups.get(name);
-                for (String logger : group == null ? List.of(name) : group.getMembers()) {
-                  system.setLogLevel(
-                      logger.equalsIgnoreCase(LoggingSystem.ROOT_LOGGER_NAME) ? null : logger,
-                      level);
-                }
-              });
+          .forEach((name, level) -> {
+            LoggerGroup group = groups.get(name);
+            for (String logger : group == null ? List.of(name) : group.getMembers()) {
+              system.setLogLevel(
+                  logger.equalsIgnoreCase(LoggingSystem.ROOT_LOGGER_NAME) ? null : logger, level);
+            }
+          });
     }
   }
 

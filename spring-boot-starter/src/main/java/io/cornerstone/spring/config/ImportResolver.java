@@ -73,11 +73,10 @@ final class ImportResolver
   public List<Resource> resolve(
       ConfigDataLocationResolverContext context, ConfigDataLocation location) {
     return Stream.of(location.split())
-        .map(
-            part ->
-                new Resource(
-                    part.getNonPrefixedValue(PREFIX).strip(),
-                    location.isOptional() || part.isOptional()))
+        .map(part ->
+            new Resource(
+                part.getNonPrefixedValue(PREFIX).strip(),
+                location.isOptional() || part.isOptional()))
         .toList();
   }
 

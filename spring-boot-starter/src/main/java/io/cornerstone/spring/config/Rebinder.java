@@ -87,15 +87,14 @@ final class Rebinder {
     if (open.size() == 1 || (open.size() > 1 && apply(open).isPresent())) {
       open.forEach(change -> apply(List.of(change)).ifPresent(refusal -> now.put(change, refusal)));
     }
-    now.forEach(
-        (change, refusal) -> {
-          if (!refused.containsKey(change)) {
-            LOG.warn(
-                "the change of {} is refused, and the last good values stay: {}",
-                change.keys(),
-                refusal.reason());
-          }
-        });
+    now.forEach((change, refusal) -> {
+      if (!refused.containsKey(change)) {
+        LOG.warn(
+            "the change of {} is refused, and the last good values stay: {}",
+            change.keys(),
+            refusal.reason());
+      }
+    });
     refused = now;
   }
 

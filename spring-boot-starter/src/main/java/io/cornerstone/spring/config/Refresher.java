@@ -54,16 +54,15 @@ final class Refresher implements SmartLifecycle {
   public void start() {
     imports
         .loaded()
-        .ifPresent(
-            loaded -> {
-              Client shared = applicationClient.get();
-              Run started =
-                  shared != null && hasSameKeys(shared.config(), loaded.cluster())
-                      ? new Run(shared, false)
-                      : new Run(Client.connect(loaded.cluster()), true);
-              run = started;
-              started.begin();
-            });
+        .ifPresent(loaded -> {
+          Client shared = applicationClient.get();
+          Run started =
+              shared != null && hasSameKeys(shared.config(), loaded.cluster())
+                  ? new Run(shared, false)
+                  : new Run(Client.connect(loaded.cluster()), true);
+          run = started;
+          started.begin();
+        });
   }
 
   private static boolean hasSameKeys(ClientConfig one, ClientConfig other) {

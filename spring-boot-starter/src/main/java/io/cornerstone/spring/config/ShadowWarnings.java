@@ -42,12 +42,11 @@ final class ShadowWarnings {
         byWinner.computeIfAbsent(each.winner(), winner -> new ArrayList<>()).add(each.name());
       }
     }
-    byWinner.forEach(
-        (winner, names) ->
-            LOG.warn(
-                "the imported properties {} have no effect, because \"{}\" overrides them; remove them there, or, if that is a file, move spring.config.import into it",
-                names,
-                winner));
+    byWinner.forEach((winner, names) ->
+        LOG.warn(
+            "the imported properties {} have no effect, because \"{}\" overrides them; remove them there, or, if that is a file, move spring.config.import into it",
+            names,
+            winner));
     reported = now;
   }
 

@@ -33,9 +33,8 @@ public final class ClusterWarnings {
 
   private boolean isTest() {
     return context.getEnvironment().getPropertySources().stream()
-        .anyMatch(
-            source ->
-                source instanceof MapPropertySource map
-                    && map.getSource().keySet().stream().anyMatch(key -> key.endsWith(TEST_MARK)));
+        .anyMatch(source ->
+            source instanceof MapPropertySource map
+                && map.getSource().keySet().stream().anyMatch(key -> key.endsWith(TEST_MARK)));
   }
 }

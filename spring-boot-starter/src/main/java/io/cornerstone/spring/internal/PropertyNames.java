@@ -77,14 +77,13 @@ public final class PropertyNames {
   static Map<String, Class<?>> settings() {
     Map<String, Class<?>> settings = new TreeMap<>();
     addSettings(ROOT, CornerstoneProperties.class, settings);
-    ADAPTERS.forEach(
-        (adapter, type) -> {
-          ClassLoader loader = PropertyNames.class.getClassLoader();
-          // A shrunk application may lack the classes of an adapter that is off.
-          if (ClassUtils.isPresent(type, loader)) {
-            addSettings(ROOT.append(adapter), ClassUtils.resolveClassName(type, loader), settings);
-          }
-        });
+    ADAPTERS.forEach((adapter, type) -> {
+      ClassLoader loader = PropertyNames.class.getClassLoader();
+      // A shrunk application may lack the classes of an adapter that is off.
+      if (ClassUtils.isPresent(type, loader)) {
+        addSettings(ROOT.append(adapter), ClassUtils.resolveClassName(type, loader), settings);
+      }
+    });
     return settings;
   }
 

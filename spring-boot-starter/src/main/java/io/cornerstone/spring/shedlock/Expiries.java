@@ -95,13 +95,12 @@ final class Expiries {
   private static CompletableFuture<?> repeatInOutage(Supplier<CompletableFuture<?>> request) {
     return request
         .get()
-        .handle(
-            (result, failure) -> {
-              if (failure != null && isOutage(failure)) {
-                Calls.after(RETRY_PAUSE, () -> repeatInOutage(request));
-              }
-              return true;
-            });
+        .handle((result, failure) -> {
+          if (failure != null && isOutage(failure)) {
+            Calls.after(RETRY_PAUSE, () -> repeatInOutage(request));
+          }
+          return true;
+        });
   }
 
   private static boolean isOutage(Throwable failure) {

@@ -52,17 +52,16 @@ class DiscoveryIT {
     List<Object> events = new CopyOnWriteArrayList<>();
     serving
         .withInitializer(context -> context.addApplicationListener(events::add))
-        .run(
-            context -> {
-              eventually(() -> !stored().isEmpty());
-              assertThat(stored())
-                  .containsExactly("{\"Op\":0,\"Addr\":\"127.0.0.1:8080\",\"Metadata\":null}");
-              assertThat(events).hasAtLeastOneElementOfType(InstanceRegisteredEvent.class);
-              context.stop();
-              eventually(() -> stored().isEmpty());
-              context.start();
-              eventually(() -> stored().size() == 1);
-            });
+        .run(context -> {
+          eventually(() -> !stored().isEmpty());
+          assertThat(stored())
+              .containsExactly("{\"Op\":0,\"Addr\":\"127.0.0.1:8080\",\"Metadata\":null}");
+          assertThat(events).hasAtLeastOneElementOfType(InstanceRegisteredEvent.class);
+          context.stop();
+          eventually(() -> stored().isEmpty());
+          context.start();
+          eventually(() -> stored().size() == 1);
+        });
     eventually(() -> stored().isEmpty());
   }
 
@@ -75,21 +74,20 @@ class DiscoveryIT {
             "local.management.port=9090",
             "cornerstone.discovery.instance-id=first",
             "cornerstone.discovery.metadata.zone=z\"1")
-        .run(
-            context -> {
-              eventually(() -> orders(context).size() == 1);
-              ServiceInstance found = orders(context).get(0);
-              assertThat(found.getUri())
-                  .isEqualTo(URI.create("https://[::1]:8080"))
-                  .isEqualTo(context.getBean(Registration.class).getUri());
-              assertThat(found.getServiceId()).isEqualTo("orders");
-              assertThat(found.getInstanceId()).isEqualTo("first");
-              assertThat(found.getMetadata())
-                  .containsEntry("zone", "z\"1")
-                  .containsEntry("management.port", "9090");
-              assertThat(Endpoint.CODEC.decode(Bytes.of(stored().get(0))).address())
-                  .isEqualTo("[::1]:8080");
-            });
+        .run(context -> {
+          eventually(() -> orders(context).size() == 1);
+          ServiceInstance found = orders(context).get(0);
+          assertThat(found.getUri())
+              .isEqualTo(URI.create("https://[::1]:8080"))
+              .isEqualTo(context.getBean(Registration.class).getUri());
+          assertThat(found.getServiceId()).isEqualTo("orders");
+          assertThat(found.getInstanceId()).isEqualTo("first");
+          assertThat(found.getMetadata())
+              .containsEntry("zone", "z\"1")
+              .containsEntry("management.port", "9090");
+          assertThat(Endpoint.CODEC.decode(Bytes.of(stored().get(0))).address())
+              .isEqualTo("[::1]:8080");
+        });
   }
 
   @Test
@@ -104,70 +102,65 @@ class DiscoveryIT {
     cluster.put("services/orders-old/a", "{\"Addr\":\"127.0.0.1:5\"}");
     cluster.put("services/orders!about/1-1", "{}");
     cluster.put("services/note", "no service");
-    runner.run(
-        context -> {
-          DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
-          assertThat(orders(context))
-              .extracting(ServiceInstance::getInstanceId)
-              .containsExactly("127.0.0.1:1", "127.0.0.1:2");
-          assertThat(orders(context))
-              .extracting(ServiceInstance::getMetadata)
-              .containsExactly(
-                  Map.of("weight", "3", "tags", "[\"a\"]"), Map.of("metadata", "blue"));
-          assertThat(discovery.getServices()).containsExactlyInAnyOrder("orders", "orders-old");
-          assertThat(discovery.getInstances("unknown")).isEmpty();
+    runner.run(context -> {
+      DiscoveryClient discovery = context.getBean(DiscoveryClient.class);
+      assertThat(orders(context))
+          .extracting(ServiceInstance::getInstanceId)
+          .containsExactly("127.0.0.1:1", "127.0.0.1:2");
+      assertThat(orders(context))
+          .extracting(ServiceInstance::getMetadata)
+          .containsExactly(Map.of("weight", "3", "tags", "[\"a\"]"), Map.of("metadata", "blue"));
+      assertThat(discovery.getServices()).containsExactlyInAnyOrder("orders", "orders-old");
+      assertThat(discovery.getInstances("unknown")).isEmpty();
 
-          ReactiveDiscoveryClient reactive =
-              new ReactiveClusterDiscoveryClient(context.getBean(ServiceViews.class));
-          Flux<ServiceInstance> instances = reactive.getInstances("orders");
-          assertThat(instances.collectList().block()).isEqualTo(orders(context));
-          assertThat(reactive.getServices().collectList().block())
-              .isEqualTo(discovery.getServices());
-          cluster.client().kv().delete("services/orders/b").join();
-          eventually(() -> instances.toStream().count() == 1);
-        });
+      ReactiveDiscoveryClient reactive =
+          new ReactiveClusterDiscoveryClient(context.getBean(ServiceViews.class));
+      Flux<ServiceInstance> instances = reactive.getInstances("orders");
+      assertThat(instances.collectList().block()).isEqualTo(orders(context));
+      assertThat(reactive.getServices().collectList().block()).isEqualTo(discovery.getServices());
+      cluster.client().kv().delete("services/orders/b").join();
+      eventually(() -> instances.toStream().count() == 1);
+    });
   }
 
   @Test
   void anInstanceThatIsNotUpHasNoKey() {
-    serving.run(
-        context -> {
-          ServiceRegistry<Registration> registry = context.getBean(ClusterServiceRegistry.class);
-          Registration self = context.getBean(Registration.class);
-          assertThat(registry.<String>getStatus(self)).isEqualTo("UP");
+    serving.run(context -> {
+      ServiceRegistry<Registration> registry = context.getBean(ClusterServiceRegistry.class);
+      Registration self = context.getBean(Registration.class);
+      assertThat(registry.<String>getStatus(self)).isEqualTo("UP");
 
-          registry.setStatus(self, "OUT_OF_SERVICE");
-          eventually(() -> stored().isEmpty());
-          assertThat(registry.<String>getStatus(self)).isEqualTo("OUT_OF_SERVICE");
+      registry.setStatus(self, "OUT_OF_SERVICE");
+      eventually(() -> stored().isEmpty());
+      assertThat(registry.<String>getStatus(self)).isEqualTo("OUT_OF_SERVICE");
 
-          registry.setStatus(self, "up");
-          self.getMetadata().put("version", "2");
-          registry.register(self);
-          eventually(() -> stored().toString().contains("version"));
-          assertThat(stored()).hasSize(1);
-          assertThatThrownBy(() -> registry.setStatus(self, "UPP"))
-              .hasMessageContaining("must be one of");
+      registry.setStatus(self, "up");
+      self.getMetadata().put("version", "2");
+      registry.register(self);
+      eventually(() -> stored().toString().contains("version"));
+      assertThat(stored()).hasSize(1);
+      assertThatThrownBy(() -> registry.setStatus(self, "UPP"))
+          .hasMessageContaining("must be one of");
 
-          registry.deregister(self);
-          eventually(() -> stored().isEmpty());
-          assertThat(registry.<String>getStatus(self)).isEqualTo("UNKNOWN");
-        });
+      registry.deregister(self);
+      eventually(() -> stored().isEmpty());
+      assertThat(registry.<String>getStatus(self)).isEqualTo("UNKNOWN");
+    });
   }
 
   @Test
   void registersAgainAfterALostSessionAndKeepsInstancesInAnOutage() {
-    serving.run(
-        context -> {
-          eventually(() -> orders(context).size() == 1);
-          cluster.beginOutage();
-          cluster.expire("services/orders/");
-          cluster.put("services/orders/new", "{\"Addr\":\"127.0.0.1:2\"}");
+    serving.run(context -> {
+      eventually(() -> orders(context).size() == 1);
+      cluster.beginOutage();
+      cluster.expire("services/orders/");
+      cluster.put("services/orders/new", "{\"Addr\":\"127.0.0.1:2\"}");
 
-          assertThat(orders(context)).extracting(ServiceInstance::getPort).containsExactly(8080);
+      assertThat(orders(context)).extracting(ServiceInstance::getPort).containsExactly(8080);
 
-          cluster.endOutage();
-          eventually(() -> stored().size() == 2 && orders(context).size() == 2);
-        });
+      cluster.endOutage();
+      eventually(() -> stored().size() == 2 && orders(context).size() == 2);
+    });
   }
 
   @Test
@@ -176,12 +169,11 @@ class DiscoveryIT {
     cluster.beginOutage();
     runner
         .withPropertyValues("cornerstone.call-timeout=300ms")
-        .run(
-            context -> {
-              assertThat(orders(context)).isEmpty();
-              cluster.endOutage();
-              eventually(() -> orders(context).size() == 1);
-            });
+        .run(context -> {
+          assertThat(orders(context)).isEmpty();
+          cluster.endOutage();
+          eventually(() -> orders(context).size() == 1);
+        });
   }
 
   @Test
@@ -203,12 +195,11 @@ class DiscoveryIT {
             serving.withPropertyValues("cornerstone.discovery.enabled=false"),
             serving.withPropertyValues("spring.cloud.discovery.enabled=false"),
             serving.withClassLoader(new FilteredClassLoader("org.springframework.cloud")))) {
-      off.run(
-          context ->
-              assertThat(context)
-                  .hasSingleBean(Coordinator.class)
-                  .doesNotHaveBean(DiscoveryClient.class)
-                  .doesNotHaveBean(ServiceRegistry.class));
+      off.run(context ->
+          assertThat(context)
+              .hasSingleBean(Coordinator.class)
+              .doesNotHaveBean(DiscoveryClient.class)
+              .doesNotHaveBean(ServiceRegistry.class));
     }
     serving
         .withPropertyValues("cornerstone.discovery.enabled=true")
@@ -227,11 +218,10 @@ class DiscoveryIT {
             () ->
                 new ClusterServiceRegistry(
                     () -> cluster.closing(Coordinator.of(cluster.client())), "own/"))
-        .run(
-            context ->
-                assertThat(context)
-                    .hasSingleBean(DiscoveryClient.class)
-                    .hasSingleBean(ServiceRegistry.class)
-                    .doesNotHaveBean(AutoRegistration.class));
+        .run(context ->
+            assertThat(context)
+                .hasSingleBean(DiscoveryClient.class)
+                .hasSingleBean(ServiceRegistry.class)
+                .doesNotHaveBean(AutoRegistration.class));
   }
 }

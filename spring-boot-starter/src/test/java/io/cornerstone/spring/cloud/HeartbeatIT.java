@@ -53,48 +53,45 @@ class HeartbeatIT {
 
   @Test
   void announcesOnlyChangesOfTheSetOfServices() {
-    watching.run(
-        context -> {
-          Routes routes = context.getBean(Routes.class);
-          routes.await();
-          cluster.put("services/orders/a", INSTANCE);
-          routes.await("orders");
+    watching.run(context -> {
+      Routes routes = context.getBean(Routes.class);
+      routes.await();
+      cluster.put("services/orders/a", INSTANCE);
+      routes.await("orders");
 
-          cluster.put("services/orders/b", INSTANCE);
-          cluster.client().kv().delete("services/orders/a").join();
-          cluster.put("services/stock/a", INSTANCE);
-          routes.await("orders", "stock");
-          assertThat(routes.history).hasSize(3);
+      cluster.put("services/orders/b", INSTANCE);
+      cluster.client().kv().delete("services/orders/a").join();
+      cluster.put("services/stock/a", INSTANCE);
+      routes.await("orders", "stock");
+      assertThat(routes.history).hasSize(3);
 
-          cluster.client().kv().delete("services/orders/b").join();
-          routes.await("stock");
-          cluster.beginOutage();
-          assertThat(context.getBean(DiscoveryClient.class).getServices()).containsExactly("stock");
-          cluster.put("services/orders/c", INSTANCE);
-          cluster.endOutage();
-          routes.await("orders", "stock");
-        });
+      cluster.client().kv().delete("services/orders/b").join();
+      routes.await("stock");
+      cluster.beginOutage();
+      assertThat(context.getBean(DiscoveryClient.class).getServices()).containsExactly("stock");
+      cluster.put("services/orders/c", INSTANCE);
+      cluster.endOutage();
+      routes.await("orders", "stock");
+    });
   }
 
   @Test
   void announcesAServiceAgainIfItsLookupHasFoundNoInstance() {
     cluster.put("services/orders/a", "no address");
-    watching.run(
-        context -> {
-          Routes routes = context.getBean(Routes.class);
-          routes.await();
+    watching.run(context -> {
+      Routes routes = context.getBean(Routes.class);
+      routes.await();
 
-          cluster.put("services/orders/b", INSTANCE);
+      cluster.put("services/orders/b", INSTANCE);
 
-          routes.await("orders");
-        });
+      routes.await("orders");
+    });
   }
 
   @Test
   void anApplicationWithoutAGatewayDoesNotEvenConnect() {
-    plain.run(
-        context ->
-            assertThat(context.getBeanFactory().getSingletonNames())
-                .doesNotContain("cornerstoneClient"));
+    plain.run(context ->
+        assertThat(context.getBeanFactory().getSingletonNames())
+            .doesNotContain("cornerstoneClient"));
   }
 }

@@ -128,10 +128,9 @@ class ChangesIT {
   private void change(ApplicationContext context, String key, String value) {
     long revision = cluster.client().kv().put(key, value).join().revision();
     Imports imports = context.getBean(Imports.class);
-    eventually(
-        () ->
-            imports.loaded().orElseThrow().keys().values().stream()
-                .anyMatch(kv -> kv.modRevision() == revision));
+    eventually(() ->
+        imports.loaded().orElseThrow().keys().values().stream()
+            .anyMatch(kv -> kv.modRevision() == revision));
   }
 
   private static List<String> warnings(CapturedOutput log) {

@@ -318,12 +318,11 @@ public class DeclarationsIT {
     cluster.put("config/pay.fee", fee);
     long later = cluster.client().kv().put("config/other", fee).join().revision();
     Imports imports = context.getBean(Imports.class);
-    eventually(
-        () -> {
-          assertThat(log.getAll()).doesNotContain("was not applied");
-          return imports.loaded().orElseThrow().keys().values().stream()
-              .anyMatch(kv -> kv.modRevision() == later);
-        });
+    eventually(() -> {
+      assertThat(log.getAll()).doesNotContain("was not applied");
+      return imports.loaded().orElseThrow().keys().values().stream()
+          .anyMatch(kv -> kv.modRevision() == later);
+    });
     assertThat(context.getEnvironment().getProperty("other")).isEqualTo(fee);
   }
 

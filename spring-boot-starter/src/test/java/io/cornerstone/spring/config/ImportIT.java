@@ -69,10 +69,9 @@ class ImportIT {
   private void awaitMarker(ConfigurableApplicationContext context) {
     Long revision = cluster.client().kv().put("config/shop/shop/marker", "").join().revision();
     Imports imports = context.getBean(Imports.class);
-    eventually(
-        () ->
-            imports.loaded().orElseThrow().keys().values().stream()
-                .anyMatch(kv -> kv.modRevision() == revision));
+    eventually(() ->
+        imports.loaded().orElseThrow().keys().values().stream()
+            .anyMatch(kv -> kv.modRevision() == revision));
   }
 
   @Test
@@ -151,9 +150,8 @@ class ImportIT {
     ConfigurableApplicationContext context =
         cluster.closing(
             application()
-                .initializers(
-                    starting ->
-                        starting.getBeanFactory().registerSingleton("client", cluster.client()))
+                .initializers(starting ->
+                    starting.getBeanFactory().registerSingleton("client", cluster.client()))
                 .run("--spring.config.import=cornerstone:config/shop"));
 
     assertThat(context.getBean(Shop.class).getLimit()).isEqualTo(7);
@@ -245,12 +243,11 @@ class ImportIT {
   void takesBackAValueForWhichAListenerThrowsAnError() {
     cluster.put("config/shop/shop/limit", "7");
     ConfigurableApplicationContext context = start("cornerstone:config/shop/");
-    context.addApplicationListener(
-        event -> {
-          if (event instanceof EnvironmentChangeEvent) {
-            assertThat(context.getEnvironment().getProperty("shop.limit")).isEqualTo("7");
-          }
-        });
+    context.addApplicationListener(event -> {
+      if (event instanceof EnvironmentChangeEvent) {
+        assertThat(context.getEnvironment().getProperty("shop.limit")).isEqualTo("7");
+      }
+    });
 
     cluster.put("config/shop/shop/limit", "8");
     awaitRefresh(context);
@@ -333,12 +330,11 @@ class ImportIT {
     cluster.closing(
         application()
             .properties(cluster.properties().toArray(String[]::new))
-            .initializers(
-                starting ->
-                    starting
-                        .getBeanFactory()
-                        .registerSingleton(
-                            LoggingApplicationListener.LOGGING_SYSTEM_BEAN_NAME, recorder))
+            .initializers(starting ->
+                starting
+                    .getBeanFactory()
+                    .registerSingleton(
+                        LoggingApplicationListener.LOGGING_SYSTEM_BEAN_NAME, recorder))
             .run("--spring.config.import=cornerstone:config/shop/"));
 
     assertThat(levels).containsExactly("com.example.shop=DEBUG");
@@ -358,9 +354,8 @@ class ImportIT {
             cluster
                 .runner(CornerstoneConfigAutoConfiguration.class)
                 .withClassLoader(new FilteredClassLoader("org.springframework.cloud")))) {
-      fixed.run(
-          context ->
-              assertThat(context).hasSingleBean(Imports.class).doesNotHaveBean(Refresher.class));
+      fixed.run(context ->
+          assertThat(context).hasSingleBean(Imports.class).doesNotHaveBean(Refresher.class));
     }
   }
 
@@ -435,13 +430,12 @@ class ImportIT {
 
   @Test
   void startsNoMemberBesideEndpoints(@TempDir Path data) {
-    assertThatThrownBy(
-            () ->
-                start(
-                    "optional:cornerstone:a/",
-                    "cornerstone.embedded.enabled=true",
-                    "cornerstone.embedded.voters=1",
-                    "cornerstone.embedded.data-dir=" + data))
+    assertThatThrownBy(() ->
+            start(
+                "optional:cornerstone:a/",
+                "cornerstone.embedded.enabled=true",
+                "cornerstone.embedded.voters=1",
+                "cornerstone.embedded.data-dir=" + data))
         .hasMessageContaining("cornerstone.endpoints");
     assertThat(data).isEmptyDirectory();
   }
@@ -454,13 +448,12 @@ class ImportIT {
 
   @Test
   void startsNoMemberWithAMisspelledName(@TempDir Path data) {
-    assertThatThrownBy(
-            () ->
-                start(
-                    "optional:cornerstone:a/",
-                    "cornerstone.embedded.enabled=true",
-                    "cornerstone.embedded.data-dir=" + data,
-                    "cornerstone.embedded.jion=a:1"))
+    assertThatThrownBy(() ->
+            start(
+                "optional:cornerstone:a/",
+                "cornerstone.embedded.enabled=true",
+                "cornerstone.embedded.data-dir=" + data,
+                "cornerstone.embedded.jion=a:1"))
         .hasMessageContaining("cornerstone.embedded.jion is unknown");
     assertThat(data).isEmptyDirectory();
   }

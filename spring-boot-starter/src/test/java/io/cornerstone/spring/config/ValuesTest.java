@@ -45,13 +45,12 @@ class ValuesTest {
             "a.yaml", "city: Köln\n# Größe\nsize: 2\n",
             "a.json", "{\n\t\"city\": \"Köln\",\n\t\"size\": 2\n}\n",
             "a.properties", "city=K\\\n  öln\n# Größe\nsize=2\n")
-        .forEach(
-            (path, text) -> {
-              for (byte[] form : asPeopleSaveIt(text)) {
-                assertThat(read(path, form).getProperty("city")).hasToString("Köln");
-                assertThat(read(path, form).getProperty("size")).hasToString("2");
-              }
-            });
+        .forEach((path, text) -> {
+          for (byte[] form : asPeopleSaveIt(text)) {
+            assertThat(read(path, form).getProperty("city")).hasToString("Köln");
+            assertThat(read(path, form).getProperty("size")).hasToString("2");
+          }
+        });
     for (byte[] form : asPeopleSaveIt("Köln\n")) {
       assertThat(read("config/city", form).getProperty("city")).isEqualTo("Köln");
     }

@@ -20,11 +20,10 @@ class JmxIT {
         .runner(CornerstoneIntegrationAutoConfiguration.class, JmxAutoConfiguration.class)
         .withPropertyValues("spring.jmx.enabled=true")
         .withBean("mbeanServer", MBeanServer.class, () -> MBeanServerFactory.newMBeanServer())
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              context.getBean(MetadataStore.class).put("a", "b");
-              assertThat(context.getBean(MetadataStore.class).get("a")).isEqualTo("b");
-            });
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          context.getBean(MetadataStore.class).put("a", "b");
+          assertThat(context.getBean(MetadataStore.class).get("a")).isEqualTo("b");
+        });
   }
 }

@@ -31,18 +31,16 @@ class LeaderElectionIT {
     return cluster
         .runner(CornerstoneIntegrationAutoConfiguration.class)
         .withPropertyValues("spring.application.name=shop")
-        .withInitializer(
-            context ->
-                context.addApplicationListener(
-                    event -> {
-                      if (event instanceof AbstractLeaderEvent leader) {
-                        contexts.add(leader.getContext());
-                        log.add(
-                            name
-                                + (event instanceof OnGrantedEvent ? " gets " : " loses ")
-                                + leader.getRole());
-                      }
-                    }));
+        .withInitializer(context ->
+            context.addApplicationListener(event -> {
+              if (event instanceof AbstractLeaderEvent leader) {
+                contexts.add(leader.getContext());
+                log.add(
+                    name
+                        + (event instanceof OnGrantedEvent ? " gets " : " loses ")
+                        + leader.getRole());
+              }
+            }));
   }
 
   private void awaitLog(String... events) {
@@ -53,21 +51,19 @@ class LeaderElectionIT {
   @Test
   void theRevocationComesBeforeTheGrantOfTheSuccessor() {
     instance("a")
-        .run(
-            first -> {
-              awaitLog("a gets leader");
-              assertThat(contexts.get(0).isLeader()).isTrue();
-              instance("b")
-                  .run(
-                      second -> {
-                        eventually(() -> cluster.under("leaders/shop/leader/").size() == 2);
-                        contexts.get(0).yield();
-                        assertThat(contexts.get(0).isLeader()).isFalse();
-                        awaitLog("a gets leader", "a loses leader", "b gets leader");
-                        first.close();
-                      });
-              assertThat(log).endsWith("b loses leader").hasSize(4);
-            });
+        .run(first -> {
+          awaitLog("a gets leader");
+          assertThat(contexts.get(0).isLeader()).isTrue();
+          instance("b")
+              .run(second -> {
+                eventually(() -> cluster.under("leaders/shop/leader/").size() == 2);
+                contexts.get(0).yield();
+                assertThat(contexts.get(0).isLeader()).isFalse();
+                awaitLog("a gets leader", "a loses leader", "b gets leader");
+                first.close();
+              });
+          assertThat(log).endsWith("b loses leader").hasSize(4);
+        });
   }
 
   @Test
@@ -78,12 +74,11 @@ class LeaderElectionIT {
         .withBean(
             SmartLifecycleRoleController.class,
             () -> new SmartLifecycleRoleController(List.of("poller"), List.of(endpoint)))
-        .run(
-            context -> {
-              eventually(endpoint::isRunning);
-              cluster.expire("leaders/shop/poller/");
-              eventually(() -> log.size() == 6);
-            });
+        .run(context -> {
+          eventually(endpoint::isRunning);
+          cluster.expire("leaders/shop/poller/");
+          eventually(() -> log.size() == 6);
+        });
 
     assertThat(log)
         .filteredOn(line -> !line.startsWith("a "))
@@ -94,13 +89,12 @@ class LeaderElectionIT {
   void aLeaderThatIsCutOffIsRevoked() {
     instance("a")
         .withPropertyValues("cornerstone.session-ttl=2s")
-        .run(
-            context -> {
-              awaitLog("a gets leader");
-              cluster.beginOutage();
-              awaitLog("a gets leader", "a loses leader");
-              cluster.endOutage();
-            });
+        .run(context -> {
+          awaitLog("a gets leader");
+          cluster.beginOutage();
+          awaitLog("a gets leader", "a loses leader");
+          cluster.endOutage();
+        });
   }
 
   @Test
@@ -108,14 +102,12 @@ class LeaderElectionIT {
     List<Thread> threads = new CopyOnWriteArrayList<>();
     instance("a")
         .withPropertyValues("spring.threads.virtual.enabled=true")
-        .withInitializer(
-            context ->
-                context.addApplicationListener(
-                    event -> {
-                      if (event instanceof AbstractLeaderEvent) {
-                        threads.add(Thread.currentThread());
-                      }
-                    }))
+        .withInitializer(context ->
+            context.addApplicationListener(event -> {
+              if (event instanceof AbstractLeaderEvent) {
+                threads.add(Thread.currentThread());
+              }
+            }))
         .run(context -> awaitLog("a gets leader"));
 
     assertThat(threads).hasSize(2).noneMatch(Thread::isVirtual);
@@ -138,13 +130,12 @@ class LeaderElectionIT {
         };
     instance("a")
         .withBean(Candidate.class, () -> blocking)
-        .run(
-            context -> {
-              awaitLog("granted");
-              context.stop();
-              context.start();
-              awaitLog("granted", "a loses blocker", "granted");
-            });
+        .run(context -> {
+          awaitLog("granted");
+          context.stop();
+          context.start();
+          awaitLog("granted", "a loses blocker", "granted");
+        });
   }
 
   @Test

@@ -201,52 +201,47 @@ class LockRegistryIT {
     assumeTrue(ClassUtils.isPresent(DISTRIBUTED, null), "needs Spring Integration 7");
     Class<?> type = ClassUtils.resolveClassName(DISTRIBUTED, null);
     runner()
-        .run(
-            context -> {
-              DependencyDescriptor generic =
-                  new DependencyDescriptor(Injected.class.getDeclaredField("registry"), true) {
-                    private static final long serialVersionUID = 1;
+        .run(context -> {
+          DependencyDescriptor generic =
+              new DependencyDescriptor(Injected.class.getDeclaredField("registry"), true) {
+                private static final long serialVersionUID = 1;
 
-                    @Override
-                    public ResolvableType getResolvableType() {
-                      return ResolvableType.forClassWithGenerics(RenewableLockRegistry.class, type);
-                    }
-                  };
-              Object registry =
-                  context.getAutowireCapableBeanFactory().resolveDependency(generic, null);
-              assertThat(registry).isSameAs(context.getBean(LockRegistry.class));
-              Lock lock = context.getBean(LockRegistry.class).obtain("order");
-              type.getMethod("lock", Duration.class).invoke(lock, Duration.ofHours(1));
-              RenewableLockRegistry.class
-                  .getMethod("renewLock", Object.class, Duration.class)
-                  .invoke(registry, "order", Duration.ofHours(1));
-              assertThat(
-                      type.getMethod("tryLock", Duration.class, Duration.class)
-                          .invoke(other.obtain("order"), Duration.ZERO, Duration.ofHours(1)))
-                  .isEqualTo(false);
-              lock.unlock();
-            });
+                @Override
+                public ResolvableType getResolvableType() {
+                  return ResolvableType.forClassWithGenerics(RenewableLockRegistry.class, type);
+                }
+              };
+          Object registry =
+              context.getAutowireCapableBeanFactory().resolveDependency(generic, null);
+          assertThat(registry).isSameAs(context.getBean(LockRegistry.class));
+          Lock lock = context.getBean(LockRegistry.class).obtain("order");
+          type.getMethod("lock", Duration.class).invoke(lock, Duration.ofHours(1));
+          RenewableLockRegistry.class
+              .getMethod("renewLock", Object.class, Duration.class)
+              .invoke(registry, "order", Duration.ofHours(1));
+          assertThat(
+                  type.getMethod("tryLock", Duration.class, Duration.class)
+                      .invoke(other.obtain("order"), Duration.ZERO, Duration.ofHours(1)))
+              .isEqualTo(false);
+          lock.unlock();
+        });
   }
 
   @Test
   void backsOff() {
     runner()
         .withBean(DefaultLockRegistry.class)
-        .run(
-            context ->
-                assertThat(context)
-                    .getBean(LockRegistry.class)
-                    .isInstanceOf(DefaultLockRegistry.class));
+        .run(context ->
+            assertThat(context)
+                .getBean(LockRegistry.class)
+                .isInstanceOf(DefaultLockRegistry.class));
     for (ApplicationContextRunner off :
         List.of(
             runner().withPropertyValues("cornerstone.integration.enabled=false"),
             runner().withPropertyValues("cornerstone.integration.locks.enabled=false"),
             runner().withClassLoader(new FilteredClassLoader("org.springframework.integration")))) {
-      off.run(
-          context ->
-              assertThat(context)
-                  .hasSingleBean(Coordinator.class)
-                  .doesNotHaveBean(LockRegistry.class));
+      off.run(context ->
+          assertThat(context).hasSingleBean(Coordinator.class).doesNotHaveBean(LockRegistry.class));
     }
   }
 

@@ -81,11 +81,9 @@ class LockProviderIT {
   void admitsOneOfManyAtOnce() {
     List<CompletableFuture<Optional<SimpleLock>>> tries =
         IntStream.range(0, 8)
-            .mapToObj(
-                i ->
-                    CompletableFuture.supplyAsync(
-                        () -> (i % 2 == 0 ? one : other).lock(job()),
-                        task -> new Thread(task).start()))
+            .mapToObj(i ->
+                CompletableFuture.supplyAsync(
+                    () -> (i % 2 == 0 ? one : other).lock(job()), task -> new Thread(task).start()))
             .toList();
 
     assertThat(tries.stream().flatMap(attempt -> attempt.join().stream())).hasSize(1);
@@ -319,11 +317,10 @@ class LockProviderIT {
         .run(context -> assertThat(context).doesNotHaveBean(LockProvider.class));
     runner()
         .withClassLoader(new FilteredClassLoader("net.javacrumbs"))
-        .run(
-            context ->
-                assertThat(context)
-                    .hasSingleBean(Coordinator.class)
-                    .doesNotHaveBean(LockProvider.class));
+        .run(context ->
+            assertThat(context)
+                .hasSingleBean(Coordinator.class)
+                .doesNotHaveBean(LockProvider.class));
   }
 
   private ApplicationContextRunner runner() {

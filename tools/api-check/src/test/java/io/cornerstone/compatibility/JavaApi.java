@@ -117,9 +117,8 @@ final class JavaApi {
       List<ExecutableElement> methods = ElementFilter.methodsIn(members);
       methods.stream()
           .filter(this::isListed)
-          .filter(
-              method ->
-                  methods.stream().noneMatch(other -> elements.overrides(other, method, type)))
+          .filter(method ->
+              methods.stream().noneMatch(other -> elements.overrides(other, method, type)))
           .forEach(this::addMethod);
     }
 

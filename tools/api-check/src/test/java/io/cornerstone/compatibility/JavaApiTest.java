@@ -30,11 +30,10 @@ class JavaApiTest {
     JavaApi before = compile(directory.resolve("before"), changes, 0);
     JavaApi after = compile(directory.resolve("after"), changes, 1);
     return IntStream.range(0, changes.size())
-        .mapToObj(
-            i ->
-                dynamicTest(
-                    String.join(" | ", changes.get(i)),
-                    () -> check(changes.get(i), baseline(before, i).breaksIn(list(after, i)))));
+        .mapToObj(i ->
+            dynamicTest(
+                String.join(" | ", changes.get(i)),
+                () -> check(changes.get(i), baseline(before, i).breaksIn(list(after, i)))));
   }
 
   private static void check(String[] change, List<String> breaks) {

@@ -77,15 +77,14 @@ public final class Listing {
   /** Describes each change from this listing to a later one that can break a user. */
   List<String> breaksIn(Listing later) {
     List<String> breaks = new ArrayList<>();
-    sections.forEach(
-        (section, before) -> {
-          Map<String, String> after = later.sections.get(section);
-          if (after == null) {
-            breaks.add(section + ": removed");
-          } else {
-            compare(before, after).forEach(change -> breaks.add(section + ": " + change));
-          }
-        });
+    sections.forEach((section, before) -> {
+      Map<String, String> after = later.sections.get(section);
+      if (after == null) {
+        breaks.add(section + ": removed");
+      } else {
+        compare(before, after).forEach(change -> breaks.add(section + ": " + change));
+      }
+    });
     return breaks;
   }
 
@@ -94,38 +93,34 @@ public final class Listing {
     before.keySet().stream()
         .filter(line -> !after.containsKey(line))
         .forEach(line -> breaks.add("lost " + line));
-    after.forEach(
-        (line, restriction) -> {
-          String old = before.get(line);
-          if (old == null && (line.startsWith(CASE) || line.startsWith(COMPONENT))) {
-            breaks.add("new " + line);
-          } else if (Set.of(ABSTRACT, FINAL).contains(restriction)
-              && !before.containsKey(EXTENSIBLE)) {
-            return; // No existing program has a subtype.
-          } else if (old == null && restriction.equals(ABSTRACT)) {
-            breaks.add("new abstract " + line);
-          } else if (old != null
-              && !restriction.isEmpty()
-              && !restriction.equals(old)
-              && !old.equals(REFUSED)) {
-            breaks.add("now " + restriction + ": " + line);
-          }
-        });
+    after.forEach((line, restriction) -> {
+      String old = before.get(line);
+      if (old == null && (line.startsWith(CASE) || line.startsWith(COMPONENT))) {
+        breaks.add("new " + line);
+      } else if (Set.of(ABSTRACT, FINAL).contains(restriction) && !before.containsKey(EXTENSIBLE)) {
+        return; // No existing program has a subtype.
+      } else if (old == null && restriction.equals(ABSTRACT)) {
+        breaks.add("new abstract " + line);
+      } else if (old != null
+          && !restriction.isEmpty()
+          && !restriction.equals(old)
+          && !old.equals(REFUSED)) {
+        breaks.add("now " + restriction + ": " + line);
+      }
+    });
     return breaks;
   }
 
   String text() {
     StringBuilder text = new StringBuilder();
-    sections.forEach(
-        (section, lines) -> {
-          text.append(section).append('\n');
-          lines.forEach(
-              (line, restriction) ->
-                  text.append(INDENT)
-                      .append(line)
-                      .append(restriction.isEmpty() ? "" : OPEN + restriction + "]")
-                      .append('\n'));
-        });
+    sections.forEach((section, lines) -> {
+      text.append(section).append('\n');
+      lines.forEach((line, restriction) ->
+          text.append(INDENT)
+              .append(line)
+              .append(restriction.isEmpty() ? "" : OPEN + restriction + "]")
+              .append('\n'));
+    });
     return text.toString();
   }
 }

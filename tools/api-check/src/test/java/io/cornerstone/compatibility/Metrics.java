@@ -86,15 +86,13 @@ final class Metrics {
     observer.campaignStarted("name");
     observer.jobDelayMeasured("name", Duration.ZERO);
     observer.jobMeasured("name", Duration.ZERO);
-    registry.forEachMeter(
-        meter -> {
-          String name = meter.getId().getName();
-          listing.add(
-              "client", name + " " + meter.getId().getType().name().toLowerCase(Locale.ROOT));
-          meter
-              .getId()
-              .getTags()
-              .forEach(tag -> listing.add("client", name + " {" + tag.getKey() + "}"));
-        });
+    registry.forEachMeter(meter -> {
+      String name = meter.getId().getName();
+      listing.add("client", name + " " + meter.getId().getType().name().toLowerCase(Locale.ROOT));
+      meter
+          .getId()
+          .getTags()
+          .forEach(tag -> listing.add("client", name + " {" + tag.getKey() + "}"));
+    });
   }
 }

@@ -127,10 +127,9 @@ final class PublishedApi {
   private static void list(EnumDescriptor values, Listing listing) {
     values
         .getValues()
-        .forEach(
-            value ->
-                listing.add(
-                    "enum " + values.getFullName(), value.getName() + " = " + value.getNumber()));
+        .forEach(value ->
+            listing.add(
+                "enum " + values.getFullName(), value.getName() + " = " + value.getNumber()));
   }
 
   private static void list(ServiceDescriptor service, Listing listing) {

@@ -48,7 +48,8 @@ final class DemoShop implements AutoCloseable {
         "freeShippingFrom": %d,
         "paymentTimeout": "%ds",
         "providers": ["card", "invoice"]
-      }""";
+      }\
+      """;
 
   private interface Step {
     void run() throws Exception;
@@ -118,13 +119,12 @@ final class DemoShop implements AutoCloseable {
     hold(shop.lock("locks/stock-count"), 3000);
     hold(shop.semaphore("permits/payment-gateway", 2), 4000);
     CoordinatedQueue<String> emails = shop.queue("queues/emails", Codec.UTF8, ONE_DELIVERY);
-    repeat(
-        () -> {
-          long order = orders.incrementAndGet();
-          emails.put("confirmation of order " + order);
-          client.kv().put("orders/latest", Long.toString(order)).join();
-          pause(2000);
-        });
+    repeat(() -> {
+      long order = orders.incrementAndGet();
+      emails.put("confirmation of order " + order);
+      client.kv().put("orders/latest", Long.toString(order)).join();
+      pause(2000);
+    });
   }
 
   private void schedule(Coordinator shop) {
@@ -202,17 +202,16 @@ final class DemoShop implements AutoCloseable {
   }
 
   private void repeat(Step step) {
-    threads.execute(
-        () -> {
-          while (!threads.isShutdown()) {
-            try {
-              pause(100);
-              step.run();
-            } catch (Exception e) {
-              LOG.debug("a step of the demonstration has failed", e);
-            }
-          }
-        });
+    threads.execute(() -> {
+      while (!threads.isShutdown()) {
+        try {
+          pause(100);
+          step.run();
+        } catch (Exception e) {
+          LOG.debug("a step of the demonstration has failed", e);
+        }
+      }
+    });
   }
 
   @Override

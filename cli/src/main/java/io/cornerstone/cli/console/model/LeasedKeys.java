@@ -22,9 +22,8 @@ final class LeasedKeys {
 
   static CompletableFuture<List<Bytes>> among(Keyspace store, List<Bytes> keys) {
     return all(store, keys, Relation.EQUAL)
-        .thenCompose(
-            hasNone ->
-                hasNone ? CompletableFuture.completedFuture(List.of()) : amongSome(store, keys));
+        .thenCompose(hasNone ->
+            hasNone ? CompletableFuture.completedFuture(List.of()) : amongSome(store, keys));
   }
 
   private static CompletableFuture<List<Bytes>> amongSome(Keyspace store, List<Bytes> keys) {
@@ -32,14 +31,13 @@ final class LeasedKeys {
     return (half == 0
             ? CompletableFuture.completedFuture(true)
             : all(store, keys, Relation.NOT_EQUAL))
-        .thenCompose(
-            hasAll ->
-                hasAll
-                    ? CompletableFuture.completedFuture(keys)
-                    : among(store, keys.subList(0, half))
-                        .thenCombine(
-                            among(store, keys.subList(half, keys.size())),
-                            (one, other) -> Stream.concat(one.stream(), other.stream()).toList()));
+        .thenCompose(hasAll ->
+            hasAll
+                ? CompletableFuture.completedFuture(keys)
+                : among(store, keys.subList(0, half))
+                    .thenCombine(
+                        among(store, keys.subList(half, keys.size())),
+                        (one, other) -> Stream.concat(one.stream(), other.stream()).toList()));
   }
 
   /** False also for more keys than the cluster compares at once. */
@@ -53,10 +51,9 @@ final class LeasedKeys {
         .when(compares)
         .commit()
         .thenApply(TxnResult::succeeded)
-        .exceptionallyCompose(
-            failure ->
-                Failures.is(failure, EtcdError.TOO_MANY_OPS)
-                    ? CompletableFuture.completedFuture(false)
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Failures.is(failure, EtcdError.TOO_MANY_OPS)
+                ? CompletableFuture.completedFuture(false)
+                : CompletableFuture.failedFuture(failure));
   }
 }

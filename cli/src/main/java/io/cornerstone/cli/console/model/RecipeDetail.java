@@ -55,22 +55,20 @@ public record RecipeDetail(
     Optional<Recipe> found = inspector.show(id);
     found
         .flatMap(Inspector::whyHoldersAreUnknown)
-        .ifPresent(
-            why -> {
-              throw new IllegalArgumentException(why + ".");
-            });
+        .ifPresent(why -> {
+          throw new IllegalArgumentException(why + ".");
+        });
     Optional<Participant> holder =
         found.stream()
             .flatMap(recipe -> recipe.holders().stream())
             .filter(one -> one.token() == token && one.releaseRequest().isEmpty())
             .findFirst();
-    holder.ifPresent(
-        one ->
-            inspector
-                .askToRelease(one, reason, grace)
-                .copy()
-                .completeOnTimeout(false, FAILURE_WAIT_MILLIS, TimeUnit.MILLISECONDS)
-                .join());
+    holder.ifPresent(one ->
+        inspector
+            .askToRelease(one, reason, grace)
+            .copy()
+            .completeOnTimeout(false, FAILURE_WAIT_MILLIS, TimeUnit.MILLISECONDS)
+            .join());
     return holder.isPresent();
   }
 }

@@ -64,15 +64,14 @@ record Span(Bytes from, @Nullable Bytes until) {
   /** Returns the part under a prefix, as a client with that key prefix names it. */
   Optional<Span> relativeTo(Bytes prefix) {
     return intersect(prefix(prefix))
-        .flatMap(
-            part -> {
-              Bytes end = part.until;
-              boolean endsInside = end != null && end.startsWith(prefix);
-              return ALL.intersect(
-                  new Span(
-                      part.from.substring(prefix.size()),
-                      end != null && endsInside ? end.substring(prefix.size()) : null));
-            });
+        .flatMap(part -> {
+          Bytes end = part.until;
+          boolean endsInside = end != null && end.startsWith(prefix);
+          return ALL.intersect(
+              new Span(
+                  part.from.substring(prefix.size()),
+                  end != null && endsInside ? end.substring(prefix.size()) : null));
+        });
   }
 
   /** Returns texts whose keys all lie in the span. They cover it, but for odd bounds and bytes. */

@@ -18,13 +18,12 @@ final class UserName {
     return config
         .credentials()
         .map(Credentials::user)
-        .or(
-            () ->
-                config
-                    .tokenSupplier()
-                    .map(Supplier::get)
-                    .flatMap(TokenText::claims)
-                    .flatMap(UserName::inClaims))
+        .or(() ->
+            config
+                .tokenSupplier()
+                .map(Supplier::get)
+                .flatMap(TokenText::claims)
+                .flatMap(UserName::inClaims))
         .orElse("");
   }
 

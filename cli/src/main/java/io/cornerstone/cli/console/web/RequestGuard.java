@@ -94,10 +94,9 @@ final class RequestGuard {
   /** Browsers send no {@code Origin} with a GET to the page's own site. */
   private static Optional<String> pageOrigin(Headers headers) {
     return Optional.ofNullable(headers.getFirst("Origin"))
-        .or(
-            () ->
-                Optional.ofNullable(headers.getFirst("Referer"))
-                    .map(url -> url.replaceFirst("(?s)(?<=[^/:])[/?#].*", "")))
+        .or(() ->
+            Optional.ofNullable(headers.getFirst("Referer"))
+                .map(url -> url.replaceFirst("(?s)(?<=[^/:])[/?#].*", "")))
         .map(RequestGuard::lower);
   }
 

@@ -25,11 +25,10 @@ record AlarmView(Header header, List<Alarm> alarms) implements View {
         .add(
             "alarms",
             alarms.stream()
-                .map(
-                    alarm ->
-                        new Json()
-                            .addId("memberID", alarm.memberId())
-                            .add("alarm", number(alarm.kind())))
+                .map(alarm ->
+                    new Json()
+                        .addId("memberID", alarm.memberId())
+                        .add("alarm", number(alarm.kind())))
                 .toList())
         .toString();
   }

@@ -198,13 +198,12 @@ public final class CommandTree {
   private static Duration duration(String text) {
     return GoDuration.parse(text)
         .filter(duration -> !duration.isNegative() && !duration.isZero())
-        .orElseThrow(
-            () ->
-                new Failure(
-                    Failure.ERROR,
-                    "\""
-                        + text
-                        + "\" is not a duration such as 5s or 100ms"
-                        + GoDuration.limitHint(text)));
+        .orElseThrow(() ->
+            new Failure(
+                Failure.ERROR,
+                "\""
+                    + text
+                    + "\" is not a duration such as 5s or 100ms"
+                    + GoDuration.limitHint(text)));
   }
 }

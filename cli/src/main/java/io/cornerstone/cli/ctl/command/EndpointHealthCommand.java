@@ -88,16 +88,14 @@ final class EndpointHealthCommand extends EndpointsCommand {
     return client
         .maintenance()
         .alarms()
-        .handle(
-            (result, failure) -> {
-              if (failure != null) {
-                return new Health(
-                    health.endpoint(), health.took(), "Unable to fetch the alarm list");
-              }
-              return result.alarms().isEmpty()
-                  ? health
-                  : new Health(health.endpoint(), health.took(), text(result.alarms()));
-            });
+        .handle((result, failure) -> {
+          if (failure != null) {
+            return new Health(health.endpoint(), health.took(), "Unable to fetch the alarm list");
+          }
+          return result.alarms().isEmpty()
+              ? health
+              : new Health(health.endpoint(), health.took(), text(result.alarms()));
+        });
   }
 
   private static String text(List<Alarm> alarms) {

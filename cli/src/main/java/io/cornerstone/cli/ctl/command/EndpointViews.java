@@ -108,17 +108,16 @@ final class EndpointViews {
     public String json() {
       return Json.array(
           list.stream()
-              .map(
-                  hash ->
-                      new Json()
-                          .put("Endpoint", Json.quoted(hash.endpoint()))
-                          .add(
-                              "HashKV",
-                              new Json()
-                                  .header(hash.result().header())
-                                  .add("hash", hash.result().hash())
-                                  .add("compact_revision", hash.result().compactRevision())
-                                  .add("hash_revision", hash.result().hashRevision())))
+              .map(hash ->
+                  new Json()
+                      .put("Endpoint", Json.quoted(hash.endpoint()))
+                      .add(
+                          "HashKV",
+                          new Json()
+                              .header(hash.result().header())
+                              .add("hash", hash.result().hash())
+                              .add("compact_revision", hash.result().compactRevision())
+                              .add("hash_revision", hash.result().hashRevision())))
               .toList());
     }
 
@@ -174,13 +173,12 @@ final class EndpointViews {
     public String json() {
       return Json.array(
           list.stream()
-              .map(
-                  health ->
-                      new Json()
-                          .put("endpoint", Json.quoted(health.endpoint()))
-                          .put("health", Boolean.toString(health.isHealthy()))
-                          .put("took", Json.quoted(TookText.of(health.took())))
-                          .add("error", health.error()))
+              .map(health ->
+                  new Json()
+                      .put("endpoint", Json.quoted(health.endpoint()))
+                      .put("health", Boolean.toString(health.isHealthy()))
+                      .put("took", Json.quoted(TookText.of(health.took())))
+                      .add("error", health.error()))
               .toList());
     }
 

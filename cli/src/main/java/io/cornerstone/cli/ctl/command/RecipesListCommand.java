@@ -42,13 +42,10 @@ class RecipesListCommand extends RecipesCommand {
     List<String> prefixes = inspector.prefixesFor(prefix());
     Search search = new Search(readsEveryKey, isForJobs());
     Page<Recipe> page =
-        paging.collect(
-            (cursor, limit) ->
-                Page.across(
-                        prefixes,
-                        cursor,
-                        (prefix, from) -> inspector.list(prefix, from, limit, search))
-                    .filter(this::isWanted));
+        paging.collect((cursor, limit) ->
+            Page.across(
+                    prefixes, cursor, (prefix, from) -> inspector.list(prefix, from, limit, search))
+                .filter(this::isWanted));
     show(page);
     if (page.items().stream().anyMatch(recipe -> recipe.kinds().size() > 1)) {
       remark("A kind with ? is a guess: no process in that recipe describes itself.");

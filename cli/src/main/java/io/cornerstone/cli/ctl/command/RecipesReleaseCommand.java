@@ -61,10 +61,9 @@ final class RecipesReleaseCommand extends RecipesCommand {
   private Participant holder(String name, List<Recipe> recipes) {
     for (Recipe recipe : recipes) {
       Inspector.whyHoldersAreUnknown(recipe)
-          .ifPresent(
-              why -> {
-                throw new Failure(Failure.ERROR, why);
-              });
+          .ifPresent(why -> {
+            throw new Failure(Failure.ERROR, why);
+          });
     }
     List<Participant> holders =
         recipes.stream()

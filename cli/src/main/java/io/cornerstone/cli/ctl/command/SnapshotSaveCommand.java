@@ -86,22 +86,21 @@ final class SnapshotSaveCommand extends CtlCommand {
   /** Waits for all statuses, and reports each endpoint that cannot be the source. */
   private List<SnapshotSource> answers(Map<String, CompletableFuture<StatusResult>> requests) {
     List<SnapshotSource> answers = new ArrayList<>();
-    requests.forEach(
-        (endpoint, request) -> {
-          try {
-            SnapshotSource answer = new SnapshotSource(endpoint, request.join());
-            answers.add(answer);
-            if (!answer.hasLeader()) {
-              reportSkipped(endpoint, "it has no leader");
-            }
-          } catch (CompletionException e) {
-            String reason = context().reason(e);
-            if (refusesUser(e)) {
-              throw new Failure(Failure.ERROR, "endpoint " + endpoint + ": " + reason);
-            }
-            reportSkipped(endpoint, reason);
-          }
-        });
+    requests.forEach((endpoint, request) -> {
+      try {
+        SnapshotSource answer = new SnapshotSource(endpoint, request.join());
+        answers.add(answer);
+        if (!answer.hasLeader()) {
+          reportSkipped(endpoint, "it has no leader");
+        }
+      } catch (CompletionException e) {
+        String reason = context().reason(e);
+        if (refusesUser(e)) {
+          throw new Failure(Failure.ERROR, "endpoint " + endpoint + ": " + reason);
+        }
+        reportSkipped(endpoint, reason);
+      }
+    });
     return answers;
   }
 

@@ -90,10 +90,8 @@ public final class Migration {
   private Node top(String path) {
     return source
         .find(path)
-        .orElseThrow(
-            () ->
-                new Failure(
-                    Failure.ERROR, "there is no v2 data at " + (path.isEmpty() ? "/" : path)));
+        .orElseThrow(() ->
+            new Failure(Failure.ERROR, "there is no v2 data at " + (path.isEmpty() ? "/" : path)));
   }
 
   private void copy(List<ExpectedKey> batch) {
@@ -136,13 +134,10 @@ public final class Migration {
   private List<Op> puts(List<ExpectedKey> keys) {
     List<CompletableFuture<Op>> puts =
         keys.stream()
-            .map(
-                key ->
-                    lease(key)
-                        .thenApply(
-                            lease ->
-                                Op.put(
-                                    key.key(), key.value(), PutOptions.DEFAULT.withLease(lease))))
+            .map(key ->
+                lease(key)
+                    .thenApply(lease ->
+                        Op.put(key.key(), key.value(), PutOptions.DEFAULT.withLease(lease))))
             .toList();
     return puts.stream().map(CompletableFuture::join).toList();
   }

@@ -126,11 +126,10 @@ public final class RecipeText {
     }
     return one.identity()
         .map(RecipeText::process)
-        .orElseGet(
-            () ->
-                one.key().value().isEmpty() || isInternal(one.key().value())
-                    ? "session " + one.session().hex()
-                    : value(one.key().value()));
+        .orElseGet(() ->
+            one.key().value().isEmpty() || isInternal(one.key().value())
+                ? "session " + one.session().hex()
+                : value(one.key().value()));
   }
 
   private static String process(Identity identity) {

@@ -63,12 +63,10 @@ record WorkText(Times times, boolean hasBorders) {
   private String once(Recipe.Once once) {
     return once.completion()
         .map(done -> "completed by " + done.instance() + " " + times.ago(done.completed()))
-        .orElseGet(
-            () ->
-                "running on %s, %d waiting"
-                    .formatted(
-                        RecipeText.who(once.participants().get(0)),
-                        once.participants().size() - 1));
+        .orElseGet(() ->
+            "running on %s, %d waiting"
+                .formatted(
+                    RecipeText.who(once.participants().get(0)), once.participants().size() - 1));
   }
 
   private String condition(Recipe.Job job) {

@@ -246,9 +246,8 @@ public final class Import {
       reported = nodes;
       StringBuilder line =
           new StringBuilder(String.format(Locale.ROOT, "%s %,d nodes", done, nodes));
-      counts.forEach(
-          (finding, count) ->
-              line.append(String.format(Locale.ROOT, ", %,d %s", count, titles.apply(finding))));
+      counts.forEach((finding, count) ->
+          line.append(String.format(Locale.ROOT, ", %,d %s", count, titles.apply(finding))));
       out.accept(line.toString());
     }
 

@@ -72,15 +72,14 @@ final class KeyWriter {
             .txn()
             .then(batch)
             .commit()
-            .whenComplete(
-                (done, failed) -> {
-                  if (failed instanceof IndeterminateException && tries > 1) {
-                    send(batch, tries - 1);
-                    return;
-                  }
-                  failure.compareAndSet(null, failed);
-                  room.release();
-                });
+            .whenComplete((done, failed) -> {
+              if (failed instanceof IndeterminateException && tries > 1) {
+                send(batch, tries - 1);
+                return;
+              }
+              failure.compareAndSet(null, failed);
+              room.release();
+            });
   }
 
   /** Waits until everything is written. @throws CompletionException if a write failed */

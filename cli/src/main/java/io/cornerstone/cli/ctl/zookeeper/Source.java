@@ -146,13 +146,12 @@ public final class Source implements AutoCloseable {
   }
 
   private Batch read(List<String> paths) {
-    return call(
-        server -> {
-          Batch batch = new Batch(); // A repeated call begins again.
-          server.read(paths, batch);
-          batch.children = server.children(batch.parents(), batch);
-          return batch;
-        });
+    return call(server -> {
+      Batch batch = new Batch(); // A repeated call begins again.
+      server.read(paths, batch);
+      batch.children = server.children(batch.parents(), batch);
+      return batch;
+    });
   }
 
   private <T> T call(Call<T> call) {

@@ -192,11 +192,10 @@ public final class KeepAlives implements ServerCallHandler<byte[], byte[]> {
 
     @Override
     public void onHalfClose() {
-      executor.execute(
-          () -> {
-            isHalfClosed = true;
-            proceed();
-          });
+      executor.execute(() -> {
+        isHalfClosed = true;
+        proceed();
+      });
     }
 
     @Override

@@ -66,22 +66,20 @@ public final class OrderedReads {
     RangeCache.Ticket ticket = cache.ticket();
     return members
         .call(RANGE, headers, message, CallOptions.DEFAULT)
-        .thenCompose(
-            first ->
-                isOlder(first, floor)
-                        || (Wire.is(first.status(), EtcdError.FUTURE_REV)
-                            && request.getRevision() <= floor)
-                    ? repeat(RANGE, headers, linearizable(request).toByteArray())
-                        .thenApply(
-                            second -> second.isOk() ? detectRestore(second, floor) : giveUp(first))
-                    : CompletableFuture.completedFuture(first))
-        .thenApply(
-            reply -> {
-              if (reply.isOk()) {
-                cache.put(key, ticket, reply.message());
-              }
-              return reply;
-            });
+        .thenCompose(first ->
+            isOlder(first, floor)
+                    || (Wire.is(first.status(), EtcdError.FUTURE_REV)
+                        && request.getRevision() <= floor)
+                ? repeat(RANGE, headers, linearizable(request).toByteArray())
+                    .thenApply(
+                        second -> second.isOk() ? detectRestore(second, floor) : giveUp(first))
+                : CompletableFuture.completedFuture(first))
+        .thenApply(reply -> {
+          if (reply.isOk()) {
+            cache.put(key, ticket, reply.message());
+          }
+          return reply;
+        });
   }
 
   /** Serves a Txn call. */
@@ -89,11 +87,10 @@ public final class OrderedReads {
     long floor = newest.get();
     return members
         .call(TXN, headers, message, CallOptions.DEFAULT)
-        .thenCompose(
-            first ->
-                isOlder(first, floor)
-                    ? repeatTxn(headers, message, first, floor)
-                    : CompletableFuture.completedFuture(first));
+        .thenCompose(first ->
+            isOlder(first, floor)
+                ? repeatTxn(headers, message, first, floor)
+                : CompletableFuture.completedFuture(first));
   }
 
   private CompletableFuture<Reply> repeatTxn(

@@ -42,24 +42,22 @@ public final class OwnCalls {
   /** Sends a request, and logs in if the member demands it. Fails with the status of the call. */
   <Q extends MessageLite, R> CompletableFuture<R> call(MethodDescriptor<Q, R> method, Q request) {
     return send(method, request, token)
-        .exceptionallyCompose(
-            failure -> {
-              if (user.isEmpty() || !needsLogin(Status.fromThrowable(failure))) {
-                return CompletableFuture.failedFuture(failure);
-              }
-              token = null;
-              AuthenticateRequest login =
-                  AuthenticateRequest.newBuilder()
-                      .setName(user.get().user())
-                      .setPassword(user.get().password())
-                      .build();
-              return send(AuthGrpc.getAuthenticateMethod(), login, null)
-                  .thenCompose(
-                      response -> {
-                        token = response.getToken();
-                        return send(method, request, response.getToken());
-                      });
-            });
+        .exceptionallyCompose(failure -> {
+          if (user.isEmpty() || !needsLogin(Status.fromThrowable(failure))) {
+            return CompletableFuture.failedFuture(failure);
+          }
+          token = null;
+          AuthenticateRequest login =
+              AuthenticateRequest.newBuilder()
+                  .setName(user.get().user())
+                  .setPassword(user.get().password())
+                  .build();
+          return send(AuthGrpc.getAuthenticateMethod(), login, null)
+              .thenCompose(response -> {
+                token = response.getToken();
+                return send(method, request, response.getToken());
+              });
+        });
   }
 
   /**
@@ -71,13 +69,12 @@ public final class OwnCalls {
         RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).setCountOnly(true).build();
     return send(KVGrpc.getRangeMethod(), read, null)
         .thenApply(response -> "")
-        .exceptionally(
-            failure -> {
-              Status status = Status.fromThrowable(failure);
-              return needsLogin(status) || Wire.is(status, EtcdError.PERMISSION_DENIED)
-                  ? ""
-                  : "GET ERROR:" + status.getDescription();
-            });
+        .exceptionally(failure -> {
+          Status status = Status.fromThrowable(failure);
+          return needsLogin(status) || Wire.is(status, EtcdError.PERMISSION_DENIED)
+              ? ""
+              : "GET ERROR:" + status.getDescription();
+        });
   }
 
   private static boolean needsLogin(Status status) {
@@ -89,12 +86,11 @@ public final class OwnCalls {
     CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     return members
         .call(Wire.raw(method), new Caller(token, true).headers(), request.toByteArray(), options)
-        .thenApply(
-            reply -> {
-              if (!reply.isOk()) {
-                throw reply.status().asRuntimeException();
-              }
-              return method.parseResponse(new ByteArrayInputStream(reply.message()));
-            });
+        .thenApply(reply -> {
+          if (!reply.isOk()) {
+            throw reply.status().asRuntimeException();
+          }
+          return method.parseResponse(new ByteArrayInputStream(reply.message()));
+        });
   }
 }

@@ -105,12 +105,10 @@ public final class ProxyRegistry {
             .build();
     return calls
         .call(KVGrpc.getPutMethod(), put)
-        .thenRun(
-            () -> {
-              isRegistered = true;
-              log.info(
-                  "registered the proxy: address={}", Endpoints.printable(self.getClientURLs(0)));
-            });
+        .thenRun(() -> {
+          isRegistered = true;
+          log.info("registered the proxy: address={}", Endpoints.printable(self.getClientURLs(0)));
+        });
   }
 
   /** Reads the registered proxies; this one if there are none. */

@@ -204,15 +204,13 @@ final class Admission {
       ResponseHeader named = first;
       Status end = Wire.forClient(status);
       StatusCode code = StatusCode.fromNumber(end.getCode().value());
-      executor.execute(
-          () -> {
-            if (named != null) {
-              answered(member, ClusterQuestion.answer(named));
-            } else {
-              onFailure.accept(
-                  Failure.of(mark.isSent(), code, String.valueOf(end.getDescription())));
-            }
-          });
+      executor.execute(() -> {
+        if (named != null) {
+          answered(member, ClusterQuestion.answer(named));
+        } else {
+          onFailure.accept(Failure.of(mark.isSent(), code, String.valueOf(end.getDescription())));
+        }
+      });
     }
   }
 }

@@ -38,15 +38,14 @@ final class HeldCall<Q, P> extends ClientCall<Q, P> {
   public void start(Listener<P> listener, Metadata headers) {
     run(() -> call.start(listener, headers));
     var unused =
-        admission.thenAccept(
-            verdict -> {
-              if (verdict.isOk()) {
-                release();
-              } else {
-                refuse();
-                listener.onClose(verdict, new Metadata());
-              }
-            });
+        admission.thenAccept(verdict -> {
+          if (verdict.isOk()) {
+            release();
+          } else {
+            refuse();
+            listener.onClose(verdict, new Metadata());
+          }
+        });
   }
 
   @Override

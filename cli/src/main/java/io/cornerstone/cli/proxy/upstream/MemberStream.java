@@ -44,17 +44,16 @@ public final class MemberStream<R> {
 
           @Override
           public void onClose(Status status, Metadata trailers) {
-            executor.execute(
-                () -> {
-                  if (!hasEnded) {
-                    hasEnded = true;
-                    onEnd.accept(
-                        status.isOk()
-                            ? Status.UNAVAILABLE.withDescription(
-                                "grpc-proxy: a member ended the stream")
-                            : Wire.forClient(status));
-                  }
-                });
+            executor.execute(() -> {
+              if (!hasEnded) {
+                hasEnded = true;
+                onEnd.accept(
+                    status.isOk()
+                        ? Status.UNAVAILABLE.withDescription(
+                            "grpc-proxy: a member ended the stream")
+                        : Wire.forClient(status));
+              }
+            });
           }
         },
         caller.headers());
@@ -75,16 +74,15 @@ public final class MemberStream<R> {
     R response = Wire.parse(parser, message);
     long bytes = (long) message.length + OVERHEAD_BYTES;
     boolean isFull = waitingBytes.addAndGet(bytes) > WAITING_BYTES_MAX;
-    executor.execute(
-        () -> {
-          waitingBytes.addAndGet(-bytes);
-          if (!hasEnded) {
-            if (isFull && !isPaced) {
-              call.request(1);
-            }
-            onResponse.accept(response);
-          }
-        });
+    executor.execute(() -> {
+      waitingBytes.addAndGet(-bytes);
+      if (!hasEnded) {
+        if (isFull && !isPaced) {
+          call.request(1);
+        }
+        onResponse.accept(response);
+      }
+    });
     if (!isFull && !isPaced) {
       call.request(1);
     }

@@ -132,13 +132,12 @@ public final class Upstreams implements AutoCloseable {
   private static CompletableFuture<Reply> attempt(
       Iterator<Upstream> members, Function<Upstream, CompletableFuture<Reply>> call) {
     return call.apply(members.next())
-        .thenCompose(
-            reply ->
-                !reply.isOk()
-                        && members.hasNext()
-                        && TRY_ANOTHER.stream().anyMatch(error -> Wire.is(reply.status(), error))
-                    ? attempt(members, call)
-                    : CompletableFuture.completedFuture(reply));
+        .thenCompose(reply ->
+            !reply.isOk()
+                    && members.hasNext()
+                    && TRY_ANOTHER.stream().anyMatch(error -> Wire.is(reply.status(), error))
+                ? attempt(members, call)
+                : CompletableFuture.completedFuture(reply));
   }
 
   @Override

@@ -57,27 +57,25 @@ final class ProgressRequests {
   }
 
   void tick() {
-    streams.forEach(
-        (stream, waiting) ->
-            waiting.heldTicks = stream.limit == ClientStream.NO_LIMIT ? 0 : waiting.heldTicks + 1);
+    streams.forEach((stream, waiting) ->
+        waiting.heldTicks = stream.limit == ClientStream.NO_LIMIT ? 0 : waiting.heldTicks + 1);
   }
 
   /** Answers the requests that can be answered, and asks the members for the others. */
   void answer() {
-    streams.forEach(
-        (stream, waiting) -> {
-          if (stream.watchers.isEmpty() || waiting.heldTicks > HOLD_TICKS_MAX) {
-            waiting.numbers.clear();
-            release(stream);
-          }
-          while (!waiting.numbers.isEmpty()
-              && isConfirmed(stream, waiting.numbers.element())
-              && finish(stream)) {
-            waiting.numbers.remove();
-            waiting.heldTicks = 0;
-            release(stream);
-          }
-        });
+    streams.forEach((stream, waiting) -> {
+      if (stream.watchers.isEmpty() || waiting.heldTicks > HOLD_TICKS_MAX) {
+        waiting.numbers.clear();
+        release(stream);
+      }
+      while (!waiting.numbers.isEmpty()
+          && isConfirmed(stream, waiting.numbers.element())
+          && finish(stream)) {
+        waiting.numbers.remove();
+        waiting.heldTicks = 0;
+        release(stream);
+      }
+    });
     streams.values().removeIf(waiting -> waiting.numbers.isEmpty());
   }
 

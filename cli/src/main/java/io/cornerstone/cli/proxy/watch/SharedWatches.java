@@ -146,12 +146,11 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
   }
 
   private void resume(ClientStream stream) {
-    executor.execute(
-        () -> {
-          largeRevisions.resume(stream);
-          stream.resumeRequests();
-          delivery.resume(stream);
-        });
+    executor.execute(() -> {
+      largeRevisions.resume(stream);
+      stream.resumeRequests();
+      delivery.resume(stream);
+    });
   }
 
   private void serve(ClientStream stream, WatchRequest request) {
@@ -255,12 +254,11 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
   private void flushSoon() {
     if (!isFlushQueued) {
       isFlushQueued = true;
-      executor.execute(
-          () -> {
-            isFlushQueued = false;
-            delivery.flush();
-            progress.answer();
-          });
+      executor.execute(() -> {
+        isFlushQueued = false;
+        delivery.flush();
+        progress.answer();
+      });
     }
   }
 

@@ -24,14 +24,12 @@ class CommandTreeTest {
 
   @Test
   void aNamedCommandIsBuiltAloneAndWhole() {
-    all.forEach(
-        (name, whole) ->
-            assertThat(commands("--endpoints=a:1", name, "get"))
-                .containsOnlyKeys(whole.getCommandSpec().names())
-                .hasEntrySatisfying(
-                    name,
-                    alone ->
-                        assertThat(alone.getUsageMessage()).isEqualTo(whole.getUsageMessage())));
+    all.forEach((name, whole) ->
+        assertThat(commands("--endpoints=a:1", name, "get"))
+            .containsOnlyKeys(whole.getCommandSpec().names())
+            .hasEntrySatisfying(
+                name,
+                alone -> assertThat(alone.getUsageMessage()).isEqualTo(whole.getUsageMessage())));
   }
 
   @Test

@@ -14,10 +14,9 @@ class SpanMapTest {
   private static final List<ByteString> KEYS = keys(3);
   private static final List<Span> SPANS =
       keys(2).stream()
-          .flatMap(
-              key ->
-                  Stream.concat(Stream.of(ByteString.EMPTY), keys(2).stream())
-                      .map(end -> new Span(key, end)))
+          .flatMap(key ->
+              Stream.concat(Stream.of(ByteString.EMPTY), keys(2).stream())
+                  .map(end -> new Span(key, end)))
           .filter(span -> span.contains(span.key()))
           .toList();
 

@@ -170,14 +170,13 @@ public final class BulkPut<R> {
       cancelOpenBatch();
     }
     var unused =
-        answer.whenComplete(
-            (written, failure) -> {
-              if (failure == null) {
-                onConfirmed(batch, written);
-              } else {
-                onFailed(batch, Completions.unwrap(failure));
-              }
-            });
+        answer.whenComplete((written, failure) -> {
+          if (failure == null) {
+            onConfirmed(batch, written);
+          } else {
+            onFailed(batch, Completions.unwrap(failure));
+          }
+        });
   }
 
   private void onConfirmed(List<Map.Entry<Bytes, Bytes>> batch, Header written) {

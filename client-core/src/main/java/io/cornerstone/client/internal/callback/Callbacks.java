@@ -39,24 +39,22 @@ public final class Callbacks extends SystemEnvironment {
       return;
     }
     Wakeups.endBatch(); // The executor may run the task on this thread.
-    TimerThread.runOutside(
-        () -> {
-          if (!isTakenBy(first, task)) {
-            executeOwn(task);
-          }
-        });
+    TimerThread.runOutside(() -> {
+      if (!isTakenBy(first, task)) {
+        executeOwn(task);
+      }
+    });
   }
 
   /** Some executors of containers refuse a task with another exception than the usual one. */
   private static boolean isTakenBy(Executor executor, Runnable task) {
     AtomicBoolean isTaken = new AtomicBoolean();
     try {
-      executor.execute(
-          () -> {
-            if (!isTaken.getAndSet(true)) {
-              task.run();
-            }
-          });
+      executor.execute(() -> {
+        if (!isTaken.getAndSet(true)) {
+          task.run();
+        }
+      });
       return true;
     } catch (Throwable e) {
       if (isTaken.getAndSet(true)) {

@@ -73,14 +73,13 @@ public final class ClientFuture<T> extends WaiterFuture<T> {
     }
     // For that case, and for an outcome that is already on its way.
     var unused =
-        whenComplete(
-            (value, failure) -> {
-              if (failure == null) {
-                next.succeed(value);
-              } else {
-                next.result().fail(Completions.unwrap(failure));
-              }
-            });
+        whenComplete((value, failure) -> {
+          if (failure == null) {
+            next.succeed(value);
+          } else {
+            next.result().fail(Completions.unwrap(failure));
+          }
+        });
     return next.result();
   }
 

@@ -132,12 +132,11 @@ final class CallbackPool extends ThreadPoolExecutor {
   private void warnIfExhausted() {
     if (getPoolSize() >= THREADS_MAX && !hasWarned.getAndSet(true)) {
       // The log may be what blocks them.
-      TimerThread.runOutside(
-          () ->
-              LOG.warn(
-                  "all {} threads for callbacks are blocked, so other listeners and futures of this client"
-                      + " wait; move the blocking code to an executor of your own",
-                  THREADS_MAX));
+      TimerThread.runOutside(() ->
+          LOG.warn(
+              "all {} threads for callbacks are blocked, so other listeners and futures of this client"
+                  + " wait; move the blocking code to an executor of your own",
+              THREADS_MAX));
     }
   }
 

@@ -21,12 +21,11 @@ public final class OwnThreads {
   /** Returns a factory of numbered daemon threads. */
   public ThreadFactory daemons(String name) {
     AtomicInteger count = new AtomicInteger();
-    return tracking(
-        task -> {
-          Thread thread = CleanThreads.create(name + "-" + count.incrementAndGet(), true, task);
-          thread.setContextClassLoader(loader);
-          return thread;
-        });
+    return tracking(task -> {
+      Thread thread = CleanThreads.create(name + "-" + count.incrementAndGet(), true, task);
+      thread.setContextClassLoader(loader);
+      return thread;
+    });
   }
 
   /** Returns a factory that adds the threads of another one. */

@@ -165,12 +165,11 @@ final class SystemLoop implements Loop {
   @Override
   public void end() {
     CountDownLatch ended = new CountDownLatch(1);
-    execute(
-        () -> {
-          dropTimers();
-          onEnd.run();
-          ended.countDown();
-        });
+    execute(() -> {
+      dropTimers();
+      onEnd.run();
+      ended.countDown();
+    });
     if (Thread.currentThread() == thread) {
       return;
     }

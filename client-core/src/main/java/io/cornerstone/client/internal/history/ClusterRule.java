@@ -46,12 +46,11 @@ public final class ClusterRule {
    */
   public static Next next(Map<?, Answer> answers) {
     Map<Long, List<String>> clusters = new LinkedHashMap<>();
-    answers.forEach(
-        (endpoint, answer) -> {
-          if (answer instanceof Named(long id)) {
-            clusters.computeIfAbsent(id, _ -> new ArrayList<>()).add(endpoint.toString());
-          }
-        });
+    answers.forEach((endpoint, answer) -> {
+      if (answer instanceof Named(long id)) {
+        clusters.computeIfAbsent(id, _ -> new ArrayList<>()).add(endpoint.toString());
+      }
+    });
     boolean isComplete = !answers.containsValue(Unnamed.PENDING);
     for (Map.Entry<Long, List<String>> cluster : clusters.entrySet()) {
       if (cluster.getValue().size() * 2 > answers.size() || (isComplete && clusters.size() == 1)) {

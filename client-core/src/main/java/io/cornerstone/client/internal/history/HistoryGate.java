@@ -191,13 +191,12 @@ public final class HistoryGate<P extends MessageLite> {
   private void verify(Stream from, Consumer<String> request) {
     owner
         .endpoint()
-        .ifPresent(
-            endpoint -> {
-              from.isVerifying = true;
-              from.isHolding = true;
-              from.verification = () -> request.accept(endpoint);
-              from.verification.run();
-            });
+        .ifPresent(endpoint -> {
+          from.isVerifying = true;
+          from.isHolding = true;
+          from.verification = () -> request.accept(endpoint);
+          from.verification.run();
+        });
   }
 
   private void verified(Stream from, Verdict verdict) {

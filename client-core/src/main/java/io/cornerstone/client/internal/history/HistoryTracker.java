@@ -412,11 +412,10 @@ public final class HistoryTracker {
       if (header != null && continues(known, floor, header)) {
         isKnownServed = true;
         // Two clusters can have the same id. Only a later read with a lower revision shows that.
-        read(
-            again -> {
-              exclude(endpoint, evidence(again));
-              end(Verdict.FOREIGN);
-            });
+        read(again -> {
+          exclude(endpoint, evidence(again));
+          end(Verdict.FOREIGN);
+        });
       } else if (--unanswered == 0) {
         changed(contradiction);
       }

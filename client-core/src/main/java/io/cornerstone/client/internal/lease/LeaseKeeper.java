@@ -155,11 +155,10 @@ public final class LeaseKeeper {
       CompletableFuture<Boolean> result = new ParkingFuture<>();
       Consumer<Boolean> then =
           isSame -> transport.callbacks().execute(() -> result.complete(isSame));
-      loop.execute(
-          () ->
-              transport
-                  .history()
-                  .checkContinues(known, since, () -> !closed && !result.isDone(), then));
+      loop.execute(() ->
+          transport
+              .history()
+              .checkContinues(known, since, () -> !closed && !result.isDone(), then));
       return result;
     };
   }
@@ -235,16 +234,15 @@ public final class LeaseKeeper {
   }
 
   private void closedByUser(KeepAliveHandle handle) {
-    loop.execute(
-        () -> {
-          long lease = handle.id().value();
-          KeptLease kept = leases.get(lease);
-          if (kept != null && kept.handles.remove(handle) && kept.handles.isEmpty()) {
-            leases.remove(lease);
-            schedule.remove(lease);
-            transport.observers().report(o -> o.leaseEnded(handle.id(), new LeaseState.Closed()));
-          }
-        });
+    loop.execute(() -> {
+      long lease = handle.id().value();
+      KeptLease kept = leases.get(lease);
+      if (kept != null && kept.handles.remove(handle) && kept.handles.isEmpty()) {
+        leases.remove(lease);
+        schedule.remove(lease);
+        transport.observers().report(o -> o.leaseEnded(handle.id(), new LeaseState.Closed()));
+      }
+    });
   }
 
   private void tick() {

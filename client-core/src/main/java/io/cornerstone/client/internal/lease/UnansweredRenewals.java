@@ -40,13 +40,12 @@ final class UnansweredRenewals {
                 CallSpec.read(ClusterGrpc.getMemberListMethod(), list -> !list.hasHeader()),
                 MemberListRequest.getDefaultInstance(),
                 config.callTimeout())
-            .thenAccept(
-                found -> {
-                  isProxy = found;
-                  if (found) {
-                    LOG.warn("no keep-alive is answered, so all sessions will end: {}", CAUSE);
-                  }
-                });
+            .thenAccept(found -> {
+              isProxy = found;
+              if (found) {
+                LOG.warn("no keep-alive is answered, so all sessions will end: {}", CAUSE);
+              }
+            });
   }
 
   /** The cause, if it was found. */

@@ -89,17 +89,16 @@ final class LocalCall<Q, P> extends ClientCall<Q, P> {
 
   @Override
   public void halfClose() {
-    loop.execute(
-        () -> {
-          if (isUnary) {
-            begin();
-            send(Objects.requireNonNull(onlyRequest));
-            onlyRequest = null;
-          }
-          if (served != null) {
-            served.halfClosed();
-          }
-        });
+    loop.execute(() -> {
+      if (isUnary) {
+        begin();
+        send(Objects.requireNonNull(onlyRequest));
+        onlyRequest = null;
+      }
+      if (served != null) {
+        served.halfClosed();
+      }
+    });
   }
 
   @Override

@@ -73,14 +73,13 @@ final class ServedCall<Q, P> extends ServerCall<Q, P> {
   }
 
   void start() {
-    inContext(
-        () -> {
-          Listener<Q> started = method.getServerCallHandler().startCall(this, headers);
-          listener = started;
-          if (!isUnary) {
-            started.onReady();
-          }
-        });
+    inContext(() -> {
+      Listener<Q> started = method.getServerCallHandler().startCall(this, headers);
+      listener = started;
+      if (!isUnary) {
+        started.onReady();
+      }
+    });
   }
 
   void received(InputStream request) {
@@ -197,15 +196,14 @@ final class ServedCall<Q, P> extends ServerCall<Q, P> {
 
   @Override
   public void close(Status status, Metadata trailers) {
-    toClient(
-        () -> {
-          P response = onlyResponse;
-          if (response != null) {
-            onlyResponse = null;
-            client.responded(new Response(getMethodDescriptor().streamResponse(response), 0));
-          }
-          client.closed(status, Objects.requireNonNull(trailers));
-        });
+    toClient(() -> {
+      P response = onlyResponse;
+      if (response != null) {
+        onlyResponse = null;
+        client.responded(new Response(getMethodDescriptor().streamResponse(response), 0));
+      }
+      client.closed(status, Objects.requireNonNull(trailers));
+    });
   }
 
   /** A member that was killed answers nobody. */

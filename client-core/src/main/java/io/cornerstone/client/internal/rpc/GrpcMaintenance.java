@@ -136,11 +136,10 @@ public record GrpcMaintenance(Transport transport, CallTimeout timeout) implemen
     String first = endpoints.get(0);
     return status(first)
         .handle((status, failure) -> status != null && status.isLeader())
-        .thenCompose(
-            leads ->
-                leads
-                    ? ParkingFuture.completedFuture(first)
-                    : leader(endpoints.subList(1, endpoints.size())));
+        .thenCompose(leads ->
+            leads
+                ? ParkingFuture.completedFuture(first)
+                : leader(endpoints.subList(1, endpoints.size())));
   }
 
   @Override

@@ -110,15 +110,14 @@ record PagedCalls(Transport transport, CallTimeout timeout) {
           found
               .thenApply(applied::result)
               .thenApply(finisher)
-              .whenComplete(
-                  (value, failure) -> {
-                    if (failure == null) {
-                      result.succeed(value);
-                    } else {
-                      refusal.addSuppressed(Completions.unwrap(failure));
-                      result.fail(refusal);
-                    }
-                  });
+              .whenComplete((value, failure) -> {
+                if (failure == null) {
+                  result.succeed(value);
+                } else {
+                  refusal.addSuppressed(Completions.unwrap(failure));
+                  result.fail(refusal);
+                }
+              });
       PagedRead.gets(
           new Parts(transport, deadline), applied.reads(), history, JoinBudget.OF_JVM, found);
     };

@@ -95,13 +95,11 @@ public final class PagedRead<R> {
       JoinBudget budget,
       ClientFuture<List<GetResult>> result) {
     PagedRead<List<GetResult>> read = new PagedRead<>(source, result, budget);
-    read.run(
-        () ->
-            history.equals(source.history())
-                ? read.each(gets)
-                : ParkingFuture.failedFuture(
-                    new EtcdException(
-                        StatusCode.ABORTED, null, "the cluster has another history")));
+    read.run(() ->
+        history.equals(source.history())
+            ? read.each(gets)
+            : ParkingFuture.failedFuture(
+                new EtcdException(StatusCode.ABORTED, null, "the cluster has another history")));
   }
 
   /**
@@ -111,11 +109,10 @@ public final class PagedRead<R> {
   public static void txn(
       Source source, Op.Nested txn, JoinBudget budget, ClientFuture<TxnResult> result) {
     PagedRead<TxnResult> read = new PagedRead<>(source, result, budget);
-    read.run(
-        () ->
-            source
-                .txn(counting(txn))
-                .thenCompose(counts -> read.filled(txn, counts, counts.revision())));
+    read.run(() ->
+        source
+            .txn(counting(txn))
+            .thenCompose(counts -> read.filled(txn, counts, counts.revision())));
   }
 
   /** Whether less data may be served. */
@@ -134,21 +131,20 @@ public final class PagedRead<R> {
     bytesOfEarlierGets = 0;
     CompletableFuture<R> unused =
         read.get()
-            .whenComplete(
-                (value, failure) -> {
-                  claim.release();
-                  if (failure != null && Completions.unwrap(failure) instanceof NoRoomException) {
-                    source.afterPause(++waits, () -> run(read));
-                  } else if (failure != null
-                      && !(Completions.unwrap(failure) instanceof RevisionLostException)) {
-                    result.fail(explained(Completions.unwrap(failure)));
-                  } else if (failure != null || !history.equals(source.history())) {
-                    restarts++;
-                    run(read);
-                  } else {
-                    result.succeed(value);
-                  }
-                });
+            .whenComplete((value, failure) -> {
+              claim.release();
+              if (failure != null && Completions.unwrap(failure) instanceof NoRoomException) {
+                source.afterPause(++waits, () -> run(read));
+              } else if (failure != null
+                  && !(Completions.unwrap(failure) instanceof RevisionLostException)) {
+                result.fail(explained(Completions.unwrap(failure)));
+              } else if (failure != null || !history.equals(source.history())) {
+                restarts++;
+                run(read);
+              } else {
+                result.succeed(value);
+              }
+            });
   }
 
   /** The failure of the last page names only the time that was left for it. */
@@ -182,9 +178,8 @@ public final class PagedRead<R> {
     return source
         .get(range.rest(), range.nextPage())
         .handle((page, failure) -> failure == null ? add(range, page) : recover(range, failure))
-        .thenCompose(
-            isComplete ->
-                isComplete ? ParkingFuture.completedFuture(range.result()) : pages(range));
+        .thenCompose(isComplete ->
+            isComplete ? ParkingFuture.completedFuture(range.result()) : pages(range));
   }
 
   /** Returns whether the page was the last one. */
@@ -221,11 +216,10 @@ public final class PagedRead<R> {
 
   private static List<Op> counting(List<Op> reads) {
     return reads.stream()
-        .map(
-            op ->
-                op instanceof Op.Get get
-                    ? Op.get(get.range(), get.options().withCountOnly())
-                    : counting((Op.Nested) op))
+        .map(op ->
+            op instanceof Op.Get get
+                ? Op.get(get.range(), get.options().withCountOnly())
+                : counting((Op.Nested) op))
         .toList();
   }
 
@@ -253,9 +247,8 @@ public final class PagedRead<R> {
       return ParkingFuture.completedFuture(count);
     }
     return pages(new PagedRange(get.range(), get.options(), revision))
-        .thenApply(
-            found ->
-                new OpResult.Get(
-                    new GetResult(counted.header(), found.kvs(), found.more(), found.count())));
+        .thenApply(found ->
+            new OpResult.Get(
+                new GetResult(counted.header(), found.kvs(), found.more(), found.count())));
   }
 }

@@ -91,12 +91,11 @@ public final class StreamedPages implements Pages {
             fresh);
     fresh.stream.complete(stream);
     CompletableFuture<Boolean> unused =
-        stream.whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                failed(fresh, failure);
-              }
-            });
+        stream.whenComplete((done, failure) -> {
+          if (failure != null) {
+            failed(fresh, failure);
+          }
+        });
     if (cancelled) {
       fresh.cancel();
     }
@@ -119,14 +118,13 @@ public final class StreamedPages implements Pages {
     }
     CompletableFuture<GetResult> unused =
         gets.page(wanted.rest, wanted.options)
-            .whenComplete(
-                (result, failure) -> {
-                  if (failure != null) {
-                    wanted.page.completeExceptionally(failure);
-                  } else {
-                    wanted.page.complete(result);
-                  }
-                });
+            .whenComplete((result, failure) -> {
+              if (failure != null) {
+                wanted.page.completeExceptionally(failure);
+              } else {
+                wanted.page.complete(result);
+              }
+            });
   }
 
   /** One stream. */

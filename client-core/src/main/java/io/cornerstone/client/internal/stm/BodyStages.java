@@ -89,13 +89,12 @@ public final class BodyStages {
   public <T> CompletableFuture<T> resultOf(CompletionStage<T> body) {
     CompletableFuture<T> returned = new ParkingFuture<>();
     var unused =
-        body.handle(
-            (value, failure) -> {
-              advance(() -> phase = failure == null ? Phase.RETURNED : Phase.FAILED);
-              return failure == null
-                  ? returned.complete(value)
-                  : returned.completeExceptionally(failure);
-            });
+        body.handle((value, failure) -> {
+          advance(() -> phase = failure == null ? Phase.RETURNED : Phase.FAILED);
+          return failure == null
+              ? returned.complete(value)
+              : returned.completeExceptionally(failure);
+        });
     return returned.thenCompose(value -> verdict.thenApply(nothing -> value));
   }
 

@@ -136,12 +136,11 @@ public final class Mailbox implements Executor {
 
   private void submit(Task task) {
     if (!handOverOrQueue(task)) {
-      callbacks.execute(
-          () -> {
-            if (take(task)) {
-              task.run();
-            }
-          });
+      callbacks.execute(() -> {
+        if (take(task)) {
+          task.run();
+        }
+      });
     }
   }
 

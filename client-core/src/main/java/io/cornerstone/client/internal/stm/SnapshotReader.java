@@ -62,15 +62,14 @@ public final class SnapshotReader {
       return earlier.thenCompose(revision -> inBatches(ranges, revision, BATCH_KEYS_MAX));
     }
     return inBatches(ranges, NEWEST, BATCH_KEYS_MAX)
-        .whenComplete(
-            (answer, failure) -> {
-              if (failure == null) {
-                mine.complete(answer.revision());
-              } else {
-                pinned.set(null); // The body may handle the failure, and read again.
-                mine.completeExceptionally(failure);
-              }
-            });
+        .whenComplete((answer, failure) -> {
+          if (failure == null) {
+            mine.complete(answer.revision());
+          } else {
+            pinned.set(null); // The body may handle the failure, and read again.
+            mine.completeExceptionally(failure);
+          }
+        });
   }
 
   /** The first batch decides the revision, and shows whether the server accepts its size. */
@@ -78,15 +77,14 @@ public final class SnapshotReader {
     int size = Math.min(ranges.size(), sizeMax);
     return send(ranges.subList(0, size), revision)
         .thenCompose(first -> withRest(first, ranges, size))
-        .exceptionallyCompose(
-            failure -> {
-              if (Completions.unwrap(failure) instanceof CompactedException) {
-                isCompacted = true;
-              }
-              return size > 1 && hasTooManyOps(failure)
-                  ? inBatches(ranges, revision, (size + 1) / 2)
-                  : failedFuture(failure);
-            });
+        .exceptionallyCompose(failure -> {
+          if (Completions.unwrap(failure) instanceof CompactedException) {
+            isCompacted = true;
+          }
+          return size > 1 && hasTooManyOps(failure)
+              ? inBatches(ranges, revision, (size + 1) / 2)
+              : failedFuture(failure);
+        });
   }
 
   /** Whether the server has refused a transaction for the number of its parts. */
@@ -117,10 +115,9 @@ public final class SnapshotReader {
     List<Op> gets = batch.stream().map(range -> Op.get(range, options)).toList();
     return mailbox
         .send(() -> keyspace.txn().then(gets).commit())
-        .thenApply(
-            got ->
-                new Answer(
-                    revision == NEWEST ? got.revision() : revision,
-                    IntStream.range(0, gets.size()).mapToObj(got::get).toList()));
+        .thenApply(got ->
+            new Answer(
+                revision == NEWEST ? got.revision() : revision,
+                IntStream.range(0, gets.size()).mapToObj(got::get).toList()));
   }
 }

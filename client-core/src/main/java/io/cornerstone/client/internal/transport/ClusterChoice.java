@@ -233,12 +233,11 @@ final class ClusterChoice {
     }
 
     private void keepOthersOut() {
-      answers.forEach(
-          (endpoint, answer) -> {
-            if (answer instanceof Named(long id) && id != chosen) {
-              transport.history().excludeIfForeign(endpoint.toString(), id);
-            }
-          });
+      answers.forEach((endpoint, answer) -> {
+        if (answer instanceof Named(long id) && id != chosen) {
+          transport.history().excludeIfForeign(endpoint.toString(), id);
+        }
+      });
       transport
           .pool()
           .withhold(

@@ -195,15 +195,14 @@ final class Discovery {
       timer.cancel();
       seams
           .blocking()
-          .execute(
-              () -> {
-                try {
-                  List<Address> addresses = names.lookUp(spec);
-                  seams.loop().execute(() -> lookedUp(addresses, null));
-                } catch (IOException | RuntimeException e) {
-                  seams.loop().execute(() -> lookedUp(List.of(), e));
-                }
-              });
+          .execute(() -> {
+            try {
+              List<Address> addresses = names.lookUp(spec);
+              seams.loop().execute(() -> lookedUp(addresses, null));
+            } catch (IOException | RuntimeException e) {
+              seams.loop().execute(() -> lookedUp(List.of(), e));
+            }
+          });
     }
 
     private void lookedUp(List<Address> addresses, @Nullable Exception refused) {

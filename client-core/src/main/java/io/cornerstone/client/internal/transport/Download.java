@@ -206,14 +206,13 @@ final class Download<Q, P, R> {
     var unused =
         Objects.requireNonNull(accessCheck)
             .get()
-            .whenComplete(
-                (result, thrown) -> {
-                  boolean isRefused =
-                      thrown instanceof EtcdException e
-                          && !e.isTransient()
-                          && !e.error().equals(Optional.of(EtcdError.ELECTION_NO_LEADER));
-                  tasks.execute(isRefused ? () -> end(thrown) : otherwise);
-                });
+            .whenComplete((result, thrown) -> {
+              boolean isRefused =
+                  thrown instanceof EtcdException e
+                      && !e.isTransient()
+                      && !e.error().equals(Optional.of(EtcdError.ELECTION_NO_LEADER));
+              tasks.execute(isRefused ? () -> end(thrown) : otherwise);
+            });
   }
 
   private void lost(Q request, Failure failure, String where) {

@@ -110,16 +110,14 @@ final class HistoryProbes implements Members {
     CompletableFuture<T> result = new ParkingFuture<>();
     Loop.Timer timer = transport.pauses().begin(timeout().toNanos(), () -> result.cancel(false));
     CompletableFuture<T> unused =
-        result.whenComplete(
-            (value, late) ->
-                transport
-                    .seams()
-                    .loop()
-                    .execute(
-                        () -> {
-                          timer.cancel();
-                          then.accept(value);
-                        }));
+        result.whenComplete((value, late) ->
+            transport
+                .seams()
+                .loop()
+                .execute(() -> {
+                  timer.cancel();
+                  then.accept(value);
+                }));
     return result;
   }
 
@@ -144,12 +142,11 @@ final class HistoryProbes implements Members {
         new UnaryCall<>(transport, pool.only(member.get()), spec, request, 0)
             .onLoop()
             .start(timeout())
-            .whenComplete(
-                (done, failure) -> {
-                  if (failure instanceof EtcdException e && !e.isTransient()) {
-                    onRefusal.accept(e);
-                  }
-                });
+            .whenComplete((done, failure) -> {
+              if (failure instanceof EtcdException e && !e.isTransient()) {
+                onRefusal.accept(e);
+              }
+            });
   }
 
   /** Calls and watchers wait for these requests, so they get a part of the call timeout. */

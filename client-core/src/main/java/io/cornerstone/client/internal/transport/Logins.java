@@ -82,12 +82,11 @@ final class Logins {
     transport
         .seams()
         .loop()
-        .execute(
-            () -> {
-              isReading = false;
-              limit.cancel();
-              report.run();
-            });
+        .execute(() -> {
+          isReading = false;
+          limit.cancel();
+          report.run();
+        });
   }
 
   private void adopt(String password) {
@@ -155,8 +154,7 @@ final class Logins {
             .callWithoutToken(
                 CallSpec.read(AuthGrpc.getAuthenticateMethod(), AuthenticateResponse::getToken),
                 AuthenticateRequest.newBuilder().setName(user).setPassword(password).build())
-            .whenComplete(
-                (token, failure) ->
-                    transport.seams().loop().execute(() -> answered.accept(token, failure)));
+            .whenComplete((token, failure) ->
+                transport.seams().loop().execute(() -> answered.accept(token, failure)));
   }
 }

@@ -153,8 +153,7 @@ final class MemberSync {
       ClientFuture<MemberListResponse> future,
       BiConsumer<@Nullable MemberListResponse, @Nullable Throwable> then) {
     CompletableFuture<MemberListResponse> unused =
-        future.whenComplete(
-            (answer, failure) ->
-                transport.seams().loop().execute(() -> then.accept(answer, failure)));
+        future.whenComplete((answer, failure) ->
+            transport.seams().loop().execute(() -> then.accept(answer, failure)));
   }
 }

@@ -86,11 +86,10 @@ final class SuppliedTokens {
     transport
         .seams()
         .blocking()
-        .execute(
-            () -> {
-              task.run();
-              loop.execute(ended);
-            });
+        .execute(() -> {
+          task.run();
+          loop.execute(ended);
+        });
   }
 
   private String supply() {

@@ -202,11 +202,10 @@ public final class Transport {
     long deadline = seams.clock().nanos() + TimeLimits.nanos(timeout.duration());
     return new UnaryCall<>(this, pool, spec, request, 0)
         .startWithoutToken(timeout.duration())
-        .exceptionallyCompose(
-            failure ->
-                Tokens.demandsUser(failure)
-                    ? call(spec, request, until(deadline))
-                    : ParkingFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Tokens.demandsUser(failure)
+                ? call(spec, request, until(deadline))
+                : ParkingFuture.failedFuture(failure));
   }
 
   /** The timeout that ends at this time of the client's clock. */
@@ -425,16 +424,15 @@ public final class Transport {
     lines.close();
     seams
         .loop()
-        .execute(
-            () -> {
-              tokens.close();
-              memberSync.close();
-              if (localSync != null) {
-                localSync.close();
-              }
-              discovery.close();
-              pauses.close();
-            });
+        .execute(() -> {
+          tokens.close();
+          memberSync.close();
+          if (localSync != null) {
+            localSync.close();
+          }
+          discovery.close();
+          pauses.close();
+        });
     pool.shutdownNow(seams.loop()::end);
   }
 }

@@ -115,12 +115,11 @@ final class LongMap<V> {
     values = new @Nullable Object[capacity];
     IntStream.range(0, oldKeys.length)
         .filter(i -> oldKeys[i] != 0)
-        .forEach(
-            i -> {
-              int place = place(oldKeys[i]);
-              keys[place] = oldKeys[i];
-              values[place] = oldValues[i];
-            });
+        .forEach(i -> {
+          int place = place(oldKeys[i]);
+          keys[place] = oldKeys[i];
+          values[place] = oldValues[i];
+        });
   }
 
   @SuppressWarnings("unchecked") // All values are of type V.

@@ -222,18 +222,17 @@ final class ResyncingWatcher implements Watcher {
             reader);
     listing = reader.isComplete;
     CompletableFuture<Boolean> unused =
-        reader.isComplete.whenComplete(
-            (complete, failure) -> {
-              read.close();
-              if (failure != null) {
-                listFailed(gap, failure);
-              } else if (complete) {
-                attempt(gap, () -> listed(gap, comparison, header));
-              } else {
-                comparison.stopTracking();
-                finish(gap);
-              }
-            });
+        reader.isComplete.whenComplete((complete, failure) -> {
+          read.close();
+          if (failure != null) {
+            listFailed(gap, failure);
+          } else if (complete) {
+            attempt(gap, () -> listed(gap, comparison, header));
+          } else {
+            comparison.stopTracking();
+            finish(gap);
+          }
+        });
     if (closed) {
       reader.isComplete.cancel(false);
     }
@@ -250,12 +249,11 @@ final class ResyncingWatcher implements Watcher {
       isDisconnected = false;
       deliver(() -> listener.onConnectionChange(true));
     }
-    deliver(
-        () -> {
-          if (beginUnit(revision) && !events.isEmpty()) {
-            listener.onEvents(new WatchBatch(header, events));
-          }
-        });
+    deliver(() -> {
+      if (beginUnit(revision) && !events.isEmpty()) {
+        listener.onEvents(new WatchBatch(header, events));
+      }
+    });
     deliver(() -> listener.onProgress(revision));
     deliver(() -> attempt(gap, () -> begin(revision + 1)));
   }
@@ -287,27 +285,25 @@ final class ResyncingWatcher implements Watcher {
   }
 
   private void deliver(Runnable call) {
-    tasks.execute(
-        () -> {
-          if (!closed && !over.get()) {
-            call.run();
-          }
-        });
+    tasks.execute(() -> {
+      if (!closed && !over.get()) {
+        call.run();
+      }
+    });
   }
 
   private void finish(WatchEnd end) {
     if (!over.compareAndSet(false, true)) {
       return;
     }
-    tasks.execute(
-        () -> {
-          created.completeExceptionally(new CancellationException("the watcher ended: " + end));
-          try {
-            listener.onClosed(end);
-          } finally {
-            ended.complete(end);
-          }
-        });
+    tasks.execute(() -> {
+      created.completeExceptionally(new CancellationException("the watcher ended: " + end));
+      try {
+        listener.onClosed(end);
+      } finally {
+        ended.complete(end);
+      }
+    });
   }
 
   /** Passes on the events of one plain watcher. */

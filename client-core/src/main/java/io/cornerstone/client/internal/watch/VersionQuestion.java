@@ -38,12 +38,11 @@ final class VersionQuestion {
             transport.config().callTimeout());
     pending = call;
     var unused =
-        call.whenComplete(
-            (rule, failure) ->
-                transport
-                    .seams()
-                    .loop()
-                    .execute(() -> answered(call, failure == null ? rule : after(failure))));
+        call.whenComplete((rule, failure) ->
+            transport
+                .seams()
+                .loop()
+                .execute(() -> answered(call, failure == null ? rule : after(failure))));
   }
 
   /** Drops the pending question. */

@@ -406,16 +406,15 @@ final class WatchStream {
 
     @Override
     public void queueChanged(WatcherHandle handle) {
-      loop.execute(
-          () -> {
-            if (handle.isFull()) {
-              mux.pause(handle.id());
-            } else if (handle.hasRoom()) {
-              mux.resume(handle.id());
-              askVersionIfNeeded();
-              timeAnswer();
-            }
-          });
+      loop.execute(() -> {
+        if (handle.isFull()) {
+          mux.pause(handle.id());
+        } else if (handle.hasRoom()) {
+          mux.resume(handle.id());
+          askVersionIfNeeded();
+          timeAnswer();
+        }
+      });
     }
   }
 

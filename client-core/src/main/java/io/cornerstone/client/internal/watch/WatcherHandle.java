@@ -222,18 +222,17 @@ final class WatcherHandle implements Watcher, HistoryBound {
   }
 
   void onCreated(long revision) {
-    tasks.execute(
-        () -> {
-          ClientFuture<Long> asked;
-          synchronized (tasks) {
-            createdAt = revision;
-            asked = created;
-            created = null;
-          }
-          if (asked != null) {
-            asked.complete(revision);
-          }
-        });
+    tasks.execute(() -> {
+      ClientFuture<Long> asked;
+      synchronized (tasks) {
+        createdAt = revision;
+        asked = created;
+        created = null;
+      }
+      if (asked != null) {
+        asked.complete(revision);
+      }
+    });
   }
 
   void onEvents(ResponseHeader header, List<Event> events) {
@@ -259,12 +258,11 @@ final class WatcherHandle implements Watcher, HistoryBound {
   }
 
   void onProgress(long revision) {
-    tasks.execute(
-        () -> {
-          if (!closed) {
-            listener.onProgress(revision);
-          }
-        });
+    tasks.execute(() -> {
+      if (!closed) {
+        listener.onProgress(revision);
+      }
+    });
   }
 
   /** During the call, the next revision is at least the one where the watcher resumes. */
@@ -273,12 +271,11 @@ final class WatcherHandle implements Watcher, HistoryBound {
     synchronized (tasks) {
       resumesAt = received;
     }
-    tasks.execute(
-        () -> {
-          if (passOver(resumesAt)) {
-            listener.onConnectionChange(isConnected);
-          }
-        });
+    tasks.execute(() -> {
+      if (passOver(resumesAt)) {
+        listener.onConnectionChange(isConnected);
+      }
+    });
   }
 
   void onEnded(WatchEnd reason) {

@@ -68,15 +68,14 @@ final class QueueGauges {
   /** Registers those that are new or were removed. Micrometer warns of any other. */
   private synchronized void register(MeterRegistry registry, Tags tags) {
     ids.values().retainAll(registry.getMeters().stream().map(Meter::getId).collect(toSet()));
-    COUNTS.forEach(
-        (state, count) ->
-            ids.computeIfAbsent(
-                state,
-                absent ->
-                    Gauge.builder("etcd.recipes.queue.items", () -> read(count))
-                        .tags(tags.and("state", state))
-                        .register(registry)
-                        .getId()));
+    COUNTS.forEach((state, count) ->
+        ids.computeIfAbsent(
+            state,
+            absent ->
+                Gauge.builder("etcd.recipes.queue.items", () -> read(count))
+                    .tags(tags.and("state", state))
+                    .register(registry)
+                    .getId()));
     registerAge(registry, "etcd.recipes.queue.oldest.age", tags, QueueGauges::ageSeconds);
     registerAge(registry, "etcd.recipes.queue.waiting.age", tags, depth -> waitSeconds);
   }

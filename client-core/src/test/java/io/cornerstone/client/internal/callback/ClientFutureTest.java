@@ -93,20 +93,18 @@ class ClientFutureTest {
   void aResultIsNotLostToALaterInterrupt(boolean isTimed) {
     CompletableFuture<Thread> thread = new CompletableFuture<>();
     Future<String> waiter =
-        waiting(
-            () -> {
-              thread.complete(Thread.currentThread());
-              String result = isTimed ? future.get(1, TimeUnit.HOURS) : future.get();
-              return result + ", interrupted: " + Thread.interrupted();
-            });
+        waiting(() -> {
+          thread.complete(Thread.currentThread());
+          String result = isTimed ? future.get(1, TimeUnit.HOURS) : future.get();
+          return result + ", interrupted: " + Thread.interrupted();
+        });
     CompletableFuture<Void> stage =
-        future.thenRun(
-            () -> {
-              thread.join().interrupt();
-              assertThat(waiter)
-                  .succeedsWithin(30, TimeUnit.SECONDS)
-                  .isEqualTo("answer, interrupted: true");
-            });
+        future.thenRun(() -> {
+          thread.join().interrupt();
+          assertThat(waiter)
+              .succeedsWithin(30, TimeUnit.SECONDS)
+              .isEqualTo("answer, interrupted: true");
+        });
     future.complete("answer");
     stage.join();
   }
@@ -116,12 +114,11 @@ class ClientFutureTest {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(300);
     Future<String> waiter = waiting(() -> future.get(300, TimeUnit.MILLISECONDS));
     CompletableFuture<Boolean> wasInTime =
-        future.thenApply(
-            result -> {
-              boolean isInTime = System.nanoTime() - deadline < 0;
-              Throwable unused = catchThrowable(waiter::get); // Outlasts the timeout.
-              return isInTime;
-            });
+        future.thenApply(result -> {
+          boolean isInTime = System.nanoTime() - deadline < 0;
+          Throwable unused = catchThrowable(waiter::get); // Outlasts the timeout.
+          return isInTime;
+        });
     future.complete("answer");
     assumeTrue(wasInTime.join(), "the machine was too slow");
     assertThat(waiter).succeedsWithin(30, TimeUnit.SECONDS).isEqualTo("answer");

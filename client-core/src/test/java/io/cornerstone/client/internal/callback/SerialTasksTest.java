@@ -24,11 +24,10 @@ class SerialTasksTest {
   void runsAllWaitingTasksInOneRun() {
     SerialTasks tasks = new SerialTasks(turns::add);
     tasks.execute(() -> ran.add("a"));
-    tasks.execute(
-        () -> {
-          ran.add("b");
-          tasks.execute(() -> ran.add("d"));
-        });
+    tasks.execute(() -> {
+      ran.add("b");
+      tasks.execute(() -> ran.add("d"));
+    });
     tasks.execute(() -> ran.add("c"));
 
     assertThat(turns).hasSize(1);
@@ -78,13 +77,12 @@ class SerialTasksTest {
   void continuesAfterARunThatLackedTheHeapToBeSubmitted() {
     Deque<Error> errors = new ArrayDeque<>(List.of(new OutOfMemoryError("on purpose")));
     SerialTasks tasks =
-        new SerialTasks(
-            turn -> {
-              if (!errors.isEmpty()) {
-                throw errors.remove();
-              }
-              turn.run();
-            });
+        new SerialTasks(turn -> {
+          if (!errors.isEmpty()) {
+            throw errors.remove();
+          }
+          turn.run();
+        });
 
     assertThatThrownBy(() -> tasks.execute(() -> ran.add("lost"))).hasMessage("on purpose");
     tasks.execute(() -> ran.add("next"));
@@ -95,10 +93,9 @@ class SerialTasksTest {
   @Test
   void continuesAfterATaskThatThrows() {
     SerialTasks tasks = new SerialTasks(Runnable::run);
-    tasks.execute(
-        () -> {
-          throw new IllegalStateException("on purpose");
-        });
+    tasks.execute(() -> {
+      throw new IllegalStateException("on purpose");
+    });
     tasks.execute(() -> ran.add("next"));
 
     assertThat(ran).containsExactly("next");
@@ -115,17 +112,15 @@ class SerialTasksTest {
       List<List<Integer>> seen = List.of(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
       CountDownLatch left = new CountDownLatch(writers * each);
       for (List<Integer> mine : seen) {
-        pool.execute(
-            () -> {
-              for (int i = 0; i < each; i++) {
-                int number = i;
-                tasks.execute(
-                    () -> {
-                      mine.add(number); // A plain list, because tasks run one at a time.
-                      left.countDown();
-                    });
-              }
+        pool.execute(() -> {
+          for (int i = 0; i < each; i++) {
+            int number = i;
+            tasks.execute(() -> {
+              mine.add(number); // A plain list, because tasks run one at a time.
+              left.countDown();
             });
+          }
+        });
       }
       left.await();
 

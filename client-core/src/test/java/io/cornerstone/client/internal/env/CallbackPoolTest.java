@@ -32,11 +32,10 @@ class CallbackPoolTest {
     CountDownLatch blocked = new CountDownLatch(50);
     CompletableFuture<Void> release = new CompletableFuture<>();
     for (int i = 0; i < 50; i++) {
-      pool.execute(
-          () -> {
-            blocked.countDown();
-            release.join();
-          });
+      pool.execute(() -> {
+        blocked.countDown();
+        release.join();
+      });
     }
     CompletableFuture.runAsync(() -> {}, pool).get(20, SECONDS);
     assertThat(blocked.await(20, SECONDS)).isTrue();
@@ -48,14 +47,13 @@ class CallbackPoolTest {
   void aTaskCanWaitForALaterOneOfItsBatch(boolean shutsDown) {
     CompletableFuture<String> later = new CompletableFuture<>();
     CompletableFuture<String> first = new CompletableFuture<>();
-    Wakeups.batch(
-        () -> {
-          pool.execute(() -> first.complete(later.join()));
-          pool.execute(() -> later.complete("done"));
-          if (shutsDown) {
-            pool.shutdown();
-          }
-        });
+    Wakeups.batch(() -> {
+      pool.execute(() -> first.complete(later.join()));
+      pool.execute(() -> later.complete("done"));
+      if (shutsDown) {
+        pool.shutdown();
+      }
+    });
     assertThat(first).succeedsWithin(20, SECONDS);
   }
 
@@ -63,21 +61,19 @@ class CallbackPoolTest {
   void recoversAfterAThreadCouldNotBeStarted() {
     ThreadFactory threads = pool.getThreadFactory();
     AtomicBoolean isAtLimit = new AtomicBoolean(true);
-    pool.setThreadFactory(
-        task -> {
-          if (isAtLimit.getAndSet(false)) {
-            // The JVM throws an OutOfMemoryError, which would end the whole test run.
-            throw new InternalError("unable to create native thread");
-          }
-          return threads.newThread(task);
-        });
+    pool.setThreadFactory(task -> {
+      if (isAtLimit.getAndSet(false)) {
+        // The JVM throws an OutOfMemoryError, which would end the whole test run.
+        throw new InternalError("unable to create native thread");
+      }
+      return threads.newThread(task);
+    });
     CompletableFuture<String> task = new CompletableFuture<>();
     CompletableFuture<String> otherWakeup = new CompletableFuture<>();
-    Wakeups.batch(
-        () -> {
-          pool.execute(() -> task.complete("done"));
-          Wakeups.defer(() -> otherWakeup.complete("done"));
-        });
+    Wakeups.batch(() -> {
+      pool.execute(() -> task.complete("done"));
+      Wakeups.defer(() -> otherWakeup.complete("done"));
+    });
     assertThat(otherWakeup).isDone();
     pool.execute(() -> {});
     assertThat(task).succeedsWithin(20, SECONDS);

@@ -53,11 +53,10 @@ class ScanTest {
 
   @Test
   void readsNothingAfterACancellationInOnSubscribe() {
-    subscribe(
-        subscription -> {
-          subscription.request(1);
-          subscription.cancel();
-        });
+    subscribe(subscription -> {
+      subscription.request(1);
+      subscription.cancel();
+    });
 
     assertThat(kv.gets).isEmpty();
     assertThat(signals).containsExactly("subscribed");

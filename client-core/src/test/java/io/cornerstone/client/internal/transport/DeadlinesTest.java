@@ -158,16 +158,15 @@ class DeadlinesTest {
     for (int t = 0; t < 4; t++) {
       int own = t;
       Thread thread =
-          new Thread(
-              () -> {
-                for (int i = 0; i < 20_000; i++) {
-                  Deadline deadline = deadlines.in(1 + i % 30_000_000, () -> late.add(own));
-                  if (i % 10 != 0) {
-                    deadline.cancel();
-                    deadline.cancel();
-                  }
-                }
-              });
+          new Thread(() -> {
+            for (int i = 0; i < 20_000; i++) {
+              Deadline deadline = deadlines.in(1 + i % 30_000_000, () -> late.add(own));
+              if (i % 10 != 0) {
+                deadline.cancel();
+                deadline.cancel();
+              }
+            }
+          });
       threads.add(thread);
       thread.start();
     }

@@ -74,12 +74,11 @@ final class ModelWatchServer {
   /** Sends a progress notification to each watcher that is up to date. */
   void progress() {
     flush();
-    watchers.forEach(
-        (id, position) -> {
-          if (position.next <= revision + 1) {
-            responses.add(header(id).build());
-          }
-        });
+    watchers.forEach((id, position) -> {
+      if (position.next <= revision + 1) {
+        responses.add(header(id).build());
+      }
+    });
   }
 
   boolean hasResponse() {

@@ -143,9 +143,8 @@ class WatchIdsTest {
   private List<String> take() {
     List<String> lines =
         sent.stream()
-            .map(
-                r ->
-                    r.hasCreateRequest() ? "create" : "cancel " + r.getCancelRequest().getWatchId())
+            .map(r ->
+                r.hasCreateRequest() ? "create" : "cancel " + r.getCancelRequest().getWatchId())
             .toList();
     sent.clear();
     return lines;

@@ -89,11 +89,10 @@ class WatchMuxPropertyTest {
     }
 
     void finish() {
-      watchers.forEach(
-          (id, received) -> {
-            received.paused = false;
-            mux.resume(id);
-          });
+      watchers.forEach((id, received) -> {
+        received.paused = false;
+        mux.resume(id);
+      });
       openStream();
       while (server.hasResponse()) {
         receive();
@@ -101,14 +100,13 @@ class WatchMuxPropertyTest {
     }
 
     void check() {
-      watchers.forEach(
-          (id, received) -> {
-            assertThat(received.start).as("start of watcher %d", id).isPositive();
-            assertThat(received.disconnected).isFalse();
-            assertThat(received.revisions)
-                .as("watcher %d of %s from %d", id, received.key, received.start)
-                .isEqualTo(server.history(received.key, received.start));
-          });
+      watchers.forEach((id, received) -> {
+        assertThat(received.start).as("start of watcher %d", id).isPositive();
+        assertThat(received.disconnected).isFalse();
+        assertThat(received.revisions)
+            .as("watcher %d of %s from %d", id, received.key, received.start)
+            .isEqualTo(server.history(received.key, received.start));
+      });
     }
 
     private void add() {

@@ -84,14 +84,13 @@ public class WatchStreamSimulationTest {
     }
 
     void run() {
-      user.execute(
-          () -> {
-            start();
-            for (int step = 0; step < 40; step++) {
-              step();
-              threads.meet();
-            }
-          });
+      user.execute(() -> {
+        start();
+        for (int step = 0; step < 40; step++) {
+          step();
+          threads.meet();
+        }
+      });
       settle();
       listeners.stream().filter(listener -> !listener.isClosing).forEach(this::checkEvents);
       listeners.stream().filter(listener -> listener.checkpoint > 0).forEach(this::checkCheckpoint);

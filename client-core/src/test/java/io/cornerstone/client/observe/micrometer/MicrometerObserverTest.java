@@ -47,11 +47,10 @@ class MicrometerObserverTest {
     observers.clear();
     withWatchers(2, registry);
 
-    Eventually.holds(
-        () -> {
-          System.gc();
-          return watchers() == 2;
-        });
+    Eventually.holds(() -> {
+      System.gc();
+      return watchers() == 2;
+    });
   }
 
   @Test

@@ -106,16 +106,15 @@ public final class LeaderFollower implements Registration {
       return;
     }
     reported = instance;
-    steps.deliver(
-        () -> {
-          if (!isClosed) {
-            Listeners.callLogged(
-                LOG,
-                "a listener for the leader threw; it is still called for later changes",
-                () -> listener.accept(instance));
-          }
-          steps.execute(this::reportNext);
-        });
+    steps.deliver(() -> {
+      if (!isClosed) {
+        Listeners.callLogged(
+            LOG,
+            "a listener for the leader threw; it is still called for later changes",
+            () -> listener.accept(instance));
+      }
+      steps.execute(this::reportNext);
+    });
   }
 
   @Override

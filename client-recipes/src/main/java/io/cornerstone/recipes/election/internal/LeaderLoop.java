@@ -162,14 +162,13 @@ public final class LeaderLoop implements Registration {
       current.askToEnd();
     }
     wakeWaiters();
-    steps.execute(
-        () -> {
-          if (state == State.PAUSING) {
-            end();
-          } else if (term != null) {
-            term.stop();
-          }
-        });
+    steps.execute(() -> {
+      if (state == State.PAUSING) {
+        end();
+      } else if (term != null) {
+        term.stop();
+      }
+    });
     return ended.copy();
   }
 
@@ -303,15 +302,14 @@ public final class LeaderLoop implements Registration {
 
     @Override
     public void onElected(Leadership won) {
-      steps.execute(
-          () -> {
-            if (term == this && state == State.CAMPAIGNING) {
-              state = State.LEADING;
-              leadership = won;
-              timer.put(() -> {});
-              steps.deliver(this::work);
-            }
-          });
+      steps.execute(() -> {
+        if (term == this && state == State.CAMPAIGNING) {
+          state = State.LEADING;
+          leadership = won;
+          timer.put(() -> {});
+          steps.deliver(this::work);
+        }
+      });
     }
 
     private void work() {

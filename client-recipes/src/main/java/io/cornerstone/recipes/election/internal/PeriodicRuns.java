@@ -100,20 +100,18 @@ public final class PeriodicRuns implements LeaderWork.Code {
     Execution loop = requireNonNull(Execution.current());
     LeaseId lease = requireNonNull(last).lease();
     Task task = context.runner().task(new WorkId(WorkId.Kind.PERIODIC_JOB, name, 1));
-    task.recordShutdownWith(
-        () -> {
-          if (isRepeated(loop)) {
-            var unused = markDue(leadership, lease);
-          }
-        });
+    task.recordShutdownWith(() -> {
+      if (isRepeated(loop)) {
+        var unused = markDue(leadership, lease);
+      }
+    });
     WorkEnd end = task.runHere(() -> job.run(CoordinatedHold.of(client, leadership)));
     if (end instanceof WorkEnd.Failed failed) {
       failed
           .context()
-          .run(
-              () ->
-                  LOG.error(
-                      "the periodic job {} failed; this instance resigns", name, failed.failure()));
+          .run(() ->
+              LOG.error(
+                  "the periodic job {} failed; this instance resigns", name, failed.failure()));
     } else if (end instanceof WorkEnd.CutOff cutOff && isRepeated(loop)) {
       LOG.warn(
           "a run of the periodic job {} was cut off, and is left to the next leader",

@@ -91,11 +91,10 @@ public record DeferredWrite(
   private static AfterCommitException failed(
       String situation, Map<String, Throwable> byTarget, List<DeferredWrite> skipped) {
     StringJoiner text = new StringJoiner("; ", situation + " ", "");
-    byTarget.forEach(
-        (target, cause) ->
-            text.add(
-                "the write to %s has failed: %s"
-                    .formatted(target, cause.getMessage() == null ? cause : cause.getMessage())));
+    byTarget.forEach((target, cause) ->
+        text.add(
+            "the write to %s has failed: %s"
+                .formatted(target, cause.getMessage() == null ? cause : cause.getMessage())));
     if (!skipped.isEmpty()) {
       text.add("not sent: " + describe(skipped));
     }

@@ -183,13 +183,12 @@ final class Contender<T> {
   }
 
   private void noticeRuleChange() {
-    steps.execute(
-        () -> {
-          queues.currentRule().excess().ifPresent(this::fail); // Also during an outage.
-          if (state == State.QUEUED && isOutdated()) {
-            resize();
-          }
-        });
+    steps.execute(() -> {
+      queues.currentRule().excess().ifPresent(this::fail); // Also during an outage.
+      if (state == State.QUEUED && isOutdated()) {
+        resize();
+      }
+    });
   }
 
   /** Each state in which the contender waits for a response checks this afterwards. */
@@ -373,12 +372,11 @@ final class Contender<T> {
       return;
     }
     moveTo(State.DONE);
-    steps.deliver(
-        () -> {
-          if (result.isDone() || !result.complete(whenAdmitted.apply(revision))) {
-            JointDeletion.abandon(keys);
-          }
-        });
+    steps.deliver(() -> {
+      if (result.isDone() || !result.complete(whenAdmitted.apply(revision))) {
+        JointDeletion.abandon(keys);
+      }
+    });
   }
 
   /**

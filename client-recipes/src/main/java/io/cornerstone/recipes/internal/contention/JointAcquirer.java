@@ -177,15 +177,13 @@ public final class JointAcquirer implements Contention<Hold> {
         return;
       }
       state = State.DONE;
-      steps.deliver(
-          () -> {
-            Hold hold =
-                entry.admitted(
-                    parts.stream().map(part -> new OwnedKey(part.key(), revision)).toList());
-            if (!result.complete(whenAdmitted.apply(hold))) {
-              hold.release();
-            }
-          });
+      steps.deliver(() -> {
+        Hold hold =
+            entry.admitted(parts.stream().map(part -> new OwnedKey(part.key(), revision)).toList());
+        if (!result.complete(whenAdmitted.apply(hold))) {
+          hold.release();
+        }
+      });
     }
 
     private void failed(Entry entry, List<Part> parts, Throwable failure) {

@@ -56,11 +56,10 @@ record QueuedKeys(List<ContenderKey> keys, long createRevision) {
             .then(writes())
             .otherwise(Op.get(first.key()));
     return Retry.untilAnswered(client(), rewrite::commit, shouldAbort)
-        .thenCompose(
-            result ->
-                wasOvertaken(result, writtenUpTo)
-                    ? rewrite(result.revision(), shouldAbort)
-                    : ParkingFuture.completedFuture(result.revision()));
+        .thenCompose(result ->
+            wasOvertaken(result, writtenUpTo)
+                ? rewrite(result.revision(), shouldAbort)
+                : ParkingFuture.completedFuture(result.revision()));
   }
 
   /** Whether a rewrite has failed because another write has left an old value in the intact key. */

@@ -44,14 +44,13 @@ public final class WaitNotes {
     Executor answers = session.client().callbackExecutor();
     var unused =
         ContenderKey.enter(keys, List.of(), failure -> closed.isDone(), answers)
-            .exceptionally(
-                failure -> {
-                  // An ordinary note knows better, since it can tell a denial of the lock itself.
-                  if (description.isEmpty() && Failures.isDenied(failure)) {
-                    awaited.forEach(describer::refused);
-                  }
-                  return null;
-                })
+            .exceptionally(failure -> {
+              // An ordinary note knows better, since it can tell a denial of the lock itself.
+              if (description.isEmpty() && Failures.isDenied(failure)) {
+                awaited.forEach(describer::refused);
+              }
+              return null;
+            })
             .runAfterBoth(closed, () -> JointDeletion.abandon(keys));
     return () -> closed.complete(null);
   }
@@ -82,15 +81,14 @@ public final class WaitNotes {
         unread.stream().<Op>map(name -> Op.get(KeyRange.prefix(WaitNote.prefix(name)))).toList();
     var response = session.client().txn().then(reads).commit();
     return response
-        .thenCompose(
-            seen -> {
-              for (int i = 0; i < unread.size(); i++) {
-                var notes = seen.get(i).kvs().stream().map(kv -> WaitNote.decode(kv.value()));
-                known.put(unread.get(i), notes.flatMap(Optional::stream).toList());
-              }
-              Stream<WaitNote> all = known.values().stream().flatMap(List::stream);
-              return read(session, all.flatMap(note -> note.held().stream()), known);
-            })
+        .thenCompose(seen -> {
+          for (int i = 0; i < unread.size(); i++) {
+            var notes = seen.get(i).kvs().stream().map(kv -> WaitNote.decode(kv.value()));
+            known.put(unread.get(i), notes.flatMap(Optional::stream).toList());
+          }
+          Stream<WaitNote> all = known.values().stream().flatMap(List::stream);
+          return read(session, all.flatMap(note -> note.held().stream()), known);
+        })
         .exceptionally(failure -> known);
   }
 }

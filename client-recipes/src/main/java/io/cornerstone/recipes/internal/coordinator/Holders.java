@@ -172,12 +172,11 @@ public final class Holders {
     return client
         .kv()
         .get(Note.keyFor(oldest.get().key()))
-        .thenApply(
-            read -> {
-              Optional<Note> note = read.first().flatMap(Note::of);
-              return note.isPresent() && note.get().kind() != RecipeKind.ELECTION
-                  ? Optional.empty()
-                  : Optional.of(oldest.get().value().utf8());
-            });
+        .thenApply(read -> {
+          Optional<Note> note = read.first().flatMap(Note::of);
+          return note.isPresent() && note.get().kind() != RecipeKind.ELECTION
+              ? Optional.empty()
+              : Optional.of(oldest.get().value().utf8());
+        });
   }
 }

@@ -385,12 +385,11 @@ public final class Lifecycle {
     synchronized (this) {
       current = new LinkedHashMap<>(waits);
     }
-    current.forEach(
-        (future, isOfWork) -> {
-          if (refuses(isOfWork)) {
-            future.cancel(true);
-          }
-        });
+    current.forEach((future, isOfWork) -> {
+      if (refuses(isOfWork)) {
+        future.cancel(true);
+      }
+    });
   }
 
   private synchronized List<Part> partsOf(Phase phase) {

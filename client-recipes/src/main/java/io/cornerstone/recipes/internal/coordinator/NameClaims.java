@@ -111,20 +111,15 @@ public final class NameClaims {
         client
             .kv()
             .get(KeyRange.prefix(name + Note.INFIX), OLDEST)
-            .thenAccept(
-                found ->
-                    found.kvs().stream()
-                        .filter(
-                            kv ->
-                                kv.key().utf8().lastIndexOf('/')
-                                    < name.length() + Note.INFIX.length())
-                        .flatMap(kv -> Note.decode(kv.value()).stream())
-                        .forEach(
-                            note ->
-                                use.otherUseOf(note)
-                                    .ifPresent(
-                                        other ->
-                                            warn(name, use, other, note.identity().instance()))));
+            .thenAccept(found ->
+                found.kvs().stream()
+                    .filter(kv ->
+                        kv.key().utf8().lastIndexOf('/') < name.length() + Note.INFIX.length())
+                    .flatMap(kv -> Note.decode(kv.value()).stream())
+                    .forEach(note ->
+                        use.otherUseOf(note)
+                            .ifPresent(
+                                other -> warn(name, use, other, note.identity().instance()))));
   }
 
   /** As {@link #checkOthers}, at a bounded rate. */

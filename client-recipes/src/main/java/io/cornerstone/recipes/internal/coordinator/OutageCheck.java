@@ -70,15 +70,14 @@ final class OutageCheck {
               .kv()
               .withTimeout(readTimeout())
               .get(JobKeys.ROOT) // Any key; a denial is an answer too.
-              .whenComplete(
-                  (answer, failure) -> {
-                    boolean isOutage =
-                        failure != null
-                            && Failures.unwrap(failure) instanceof EtcdException e
-                            && e.isTransient();
-                    isOutageKnown = isOutage;
-                    next.complete(isOutage);
-                  });
+              .whenComplete((answer, failure) -> {
+                boolean isOutage =
+                    failure != null
+                        && Failures.unwrap(failure) instanceof EtcdException e
+                        && e.isTransient();
+                isOutageKnown = isOutage;
+                next.complete(isOutage);
+              });
     }
     return current;
   }
@@ -122,15 +121,14 @@ final class OutageCheck {
       }
       var unused =
           probe()
-              .thenAccept(
-                  isOutage -> {
-                    if (isOutage) {
-                      hasFoundOutage = true;
-                      awaited.cancel(true);
-                    } else {
-                      readLater();
-                    }
-                  });
+              .thenAccept(isOutage -> {
+                if (isOutage) {
+                  hasFoundOutage = true;
+                  awaited.cancel(true);
+                } else {
+                  readLater();
+                }
+              });
     }
 
     /** Throws if this check has cancelled the wait. */

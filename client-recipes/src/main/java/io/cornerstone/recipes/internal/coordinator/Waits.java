@@ -228,12 +228,11 @@ public final class Waits {
       Timeouts.complete(
           client, opened, false, Collections.min(List.of(deadline.left(), PROBE_INTERVAL)));
       Registration listening =
-          sessions.onSession(
-              session -> {
-                if (!session.state().isFinal()) {
-                  opened.complete(true);
-                }
-              });
+          sessions.onSession(session -> {
+            if (!session.state().isFinal()) {
+              opened.complete(true);
+            }
+          });
       try (listening) {
         await(opened);
       }

@@ -238,11 +238,10 @@ public final class ContenderKey {
       List<Compare> conditions, List<Op> writes, Predicate<Throwable> shouldAbort) {
     Txn entry = client.txn().when(conditions).then(put()).then(writes).otherwise(Op.get(key));
     return send(List.of(this), entry, TxnResult::succeeded, shouldAbort, client.callbackExecutor())
-        .thenApply(
-            result ->
-                result.succeeded()
-                    ? Optional.of(result.revision())
-                    : result.get(0).first().map(KeyValue::createRevision));
+        .thenApply(result ->
+            result.succeeded()
+                ? Optional.of(result.revision())
+                : result.get(0).first().map(KeyValue::createRevision));
   }
 
   /** Sends an entry with as many notes as fit, and without them if the user may not write them. */
@@ -264,17 +263,15 @@ public final class ContenderKey {
       return send.apply(entry);
     }
     return send.apply(entry.then(puts))
-        .exceptionallyCompose(
-            failure ->
-                Failures.isDenied(failure)
-                    ? send.apply(entry)
-                        .whenComplete(
-                            (entered, refusal) -> {
-                              if (refusal == null) {
-                                notes.forEach(Describer.Draft::refused);
-                              }
-                            })
-                    : ParkingFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Failures.isDenied(failure)
+                ? send.apply(entry)
+                    .whenComplete((entered, refusal) -> {
+                      if (refusal == null) {
+                        notes.forEach(Describer.Draft::refused);
+                      }
+                    })
+                : ParkingFuture.failedFuture(failure));
   }
 
   private static CompletableFuture<TxnResult> send(
@@ -289,19 +286,18 @@ public final class ContenderKey {
       return ParkingFuture.failedFuture(SessionAccess.get().expired(over.get()));
     }
     return Retry.outcome(keys.get(0).client, () -> completeOn(answers, entry.commit()), shouldAbort)
-        .thenCompose(
-            outcome -> {
-              boolean isInDoubt = outcome.doubt() != null;
-              if (isInDoubt
-                  || (outcome instanceof Outcome.Answered<TxnResult> last
-                      && showsKeys.test(last.response()))) {
-                keys.forEach(own -> own.steps.execute(() -> own.created(isInDoubt)));
-              }
-              return outcome instanceof Outcome.Failed<TxnResult> failed
-                      && Failures.is(failed.cause(), EtcdError.LEASE_NOT_FOUND)
-                  ? endSessionsWithoutLease(sessions).thenCompose(ended -> outcome.toFuture())
-                  : outcome.toFuture();
-            });
+        .thenCompose(outcome -> {
+          boolean isInDoubt = outcome.doubt() != null;
+          if (isInDoubt
+              || (outcome instanceof Outcome.Answered<TxnResult> last
+                  && showsKeys.test(last.response()))) {
+            keys.forEach(own -> own.steps.execute(() -> own.created(isInDoubt)));
+          }
+          return outcome instanceof Outcome.Failed<TxnResult> failed
+                  && Failures.is(failed.cause(), EtcdError.LEASE_NOT_FOUND)
+              ? endSessionsWithoutLease(sessions).thenCompose(ended -> outcome.toFuture())
+              : outcome.toFuture();
+        });
   }
 
   /** The distinct sessions of keys. */
@@ -339,13 +335,12 @@ public final class ContenderKey {
         .client()
         .leases()
         .keepAliveOnce(session.leaseId())
-        .handle(
-            (renewed, failure) -> {
-              if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
-                SessionAccess.get().leaseIsGone(session);
-              }
-              return null;
-            });
+        .handle((renewed, failure) -> {
+          if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
+            SessionAccess.get().leaseIsGone(session);
+          }
+          return null;
+        });
   }
 
   /** The value that the next write stores. */
@@ -461,11 +456,10 @@ public final class ContenderKey {
     return completeOn(
             answers, client.txn().then(Op.delete(key), note.orElseThrow().delete()).commit())
         .thenApply(deleted -> deleted.delete(0))
-        .exceptionallyCompose(
-            failure ->
-                Failures.isDenied(failure)
-                    ? client.kv().delete(key).thenApply(this::thenDeleteNote)
-                    : ParkingFuture.failedFuture(Failures.unwrap(failure)));
+        .exceptionallyCompose(failure ->
+            Failures.isDenied(failure)
+                ? client.kv().delete(key).thenApply(this::thenDeleteNote)
+                : ParkingFuture.failedFuture(Failures.unwrap(failure)));
   }
 
   /**
@@ -495,14 +489,13 @@ public final class ContenderKey {
 
   CompletableFuture<Void> abandon(@Nullable JointDeletion joint) {
     return remove(client.callbackExecutor(), joint)
-        .handle(
-            (done, failure) -> {
-              if (failure != null) {
-                steps.execute(() -> ownsSuffix = false); // A repetition may overlap another call.
-                RefusedDeletion.repeat(session, key, this::remove);
-              }
-              return null;
-            });
+        .handle((done, failure) -> {
+          if (failure != null) {
+            steps.execute(() -> ownsSuffix = false); // A repetition may overlap another call.
+            RefusedDeletion.repeat(session, key, this::remove);
+          }
+          return null;
+        });
   }
 
   private boolean isSessionOver() {

@@ -130,10 +130,8 @@ public final class ContenderSearch {
   private void add(Part part, GetResult read) {
     if (part.isOneKey()) {
       read.first()
-          .filter(
-              kv ->
-                  kv.createRevision() <= createdUpTo
-                      && ContenderNames.isContender(part.prefix(), kv))
+          .filter(kv ->
+              kv.createRevision() <= createdUpTo && ContenderNames.isContender(part.prefix(), kv))
           .ifPresent(found::add);
     } else if (read.more()) {
       addKey(part.prefix(), part.name());

@@ -60,11 +60,10 @@ public final class Contenders {
     return client
         .kv()
         .get(ContenderNames.range(prefix), OLDEST)
-        .thenCompose(
-            page ->
-                page.more() && inOrder(prefix, page.kvs()).findAny().isEmpty()
-                    ? readMany(client, prefix)
-                    : ParkingFuture.completedFuture(page.kvs()))
+        .thenCompose(page ->
+            page.more() && inOrder(prefix, page.kvs()).findAny().isEmpty()
+                ? readMany(client, prefix)
+                : ParkingFuture.completedFuture(page.kvs()))
         .thenApply(keys -> inOrder(prefix, keys).findFirst());
   }
 
@@ -84,14 +83,13 @@ public final class Contenders {
         .when(new Compare.Lease(range, Relation.NOT_EQUAL, LeaseId.NONE))
         .then(Op.get(range))
         .commit()
-        .thenCompose(
-            response ->
-                response.succeeded()
-                    ? ParkingFuture.completedFuture(response.get(0).kvs())
-                    : search(
-                        client,
-                        range,
-                        new ContenderSearch(List.of(prefix), response.revision(), null)));
+        .thenCompose(response ->
+            response.succeeded()
+                ? ParkingFuture.completedFuture(response.get(0).kvs())
+                : search(
+                    client,
+                    range,
+                    new ContenderSearch(List.of(prefix), response.revision(), null)));
   }
 
   private static CompletableFuture<List<KeyValue>> search(
@@ -106,11 +104,10 @@ public final class Contenders {
         .txn()
         .then(search.next())
         .commit()
-        .thenCompose(
-            response -> {
-              search.add(response, 0);
-              return search(client, range, search);
-            });
+        .thenCompose(response -> {
+          search.add(response, 0);
+          return search(client, range, search);
+        });
   }
 
   private static boolean isNamedByLeaseAlone(Bytes prefix, KeyValue kv) {

@@ -124,12 +124,11 @@ public final class KeptKey implements AutoCloseable {
 
   private KeptKey follow(SessionKeeper sessions) {
     Consumer<Session> listener = next -> serial.execute(() -> opened(next));
-    serial.execute(
-        () -> {
-          keeperListeners.add(
-              sessions.onSession(isInstance() ? Handover.of(listener, this::handOver) : listener));
-          keeperListeners.add(sessions.onEnded(() -> serial.execute(this::keeperEnded)));
-        });
+    serial.execute(() -> {
+      keeperListeners.add(
+          sessions.onSession(isInstance() ? Handover.of(listener, this::handOver) : listener));
+      keeperListeners.add(sessions.onEnded(() -> serial.execute(this::keeperEnded)));
+    });
     return this;
   }
 
@@ -148,30 +147,28 @@ public final class KeptKey implements AutoCloseable {
   @CanIgnoreReturnValue
   public CompletableFuture<Void> update(Bytes newValue) {
     CompletableFuture<Void> stored = new ParkingFuture<>();
-    serial.execute(
-        () -> {
-          value.update(newValue, stored);
-          if (stopped.isDone()) {
-            value.finish(value.pending(), Waiting.join(stopped));
-          } else if (current != null && current.state == State.OWNED) {
-            current.write();
-          }
-        });
+    serial.execute(() -> {
+      value.update(newValue, stored);
+      if (stopped.isDone()) {
+        value.finish(value.pending(), Waiting.join(stopped));
+      } else if (current != null && current.state == State.OWNED) {
+        current.write();
+      }
+    });
     return stored;
   }
 
   /** Deletes the key permanently. Completes when the cluster has done so. */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> closeAsync() {
-    serial.execute(
-        () -> {
-          stop(new CancellationException("the key is closed"));
-          if (current == null) {
-            serial.deliver(() -> removed.complete(null));
-          } else if (current.state == State.OWNED || current.state == State.WAITING) {
-            current.remove();
-          }
-        });
+    serial.execute(() -> {
+      stop(new CancellationException("the key is closed"));
+      if (current == null) {
+        serial.deliver(() -> removed.complete(null));
+      } else if (current.state == State.OWNED || current.state == State.WAITING) {
+        current.remove();
+      }
+    });
     return removed.copy();
   }
 
@@ -183,11 +180,10 @@ public final class KeptKey implements AutoCloseable {
 
   private CompletableFuture<?> handOver(Session next) {
     CompletableFuture<Void> tried = new ParkingFuture<>();
-    serial.execute(
-        () -> {
-          opened(next);
-          serial.whenDone(current == null ? stopped : current.tried, () -> tried.complete(null));
-        });
+    serial.execute(() -> {
+      opened(next);
+      serial.whenDone(current == null ? stopped : current.tried, () -> tried.complete(null));
+    });
     return tried;
   }
 

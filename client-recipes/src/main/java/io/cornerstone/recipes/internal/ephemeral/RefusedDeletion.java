@@ -37,11 +37,10 @@ public final class RefusedDeletion {
     var unused =
         due.thenRun(sessionEnd::close)
             .thenCompose(paused -> delete.get())
-            .whenComplete(
-                (deleted, failure) -> {
-                  if (failure != null && !session.state().isFinal()) {
-                    schedule(session, delete);
-                  }
-                });
+            .whenComplete((deleted, failure) -> {
+              if (failure != null && !session.state().isFinal()) {
+                schedule(session, delete);
+              }
+            });
   }
 }

@@ -144,10 +144,9 @@ public final class Follower<V, T> {
     Registration listening = listener.apply(use.state());
     return context
         .lifecycle()
-        .addListener(
-            () -> {
-              listening.close();
-              use.end().close();
-            });
+        .addListener(() -> {
+          listening.close();
+          use.end().close();
+        });
   }
 }

@@ -89,21 +89,19 @@ public final class GroupFollowing implements Registration, GroupListener {
   private void reportDifference(List<GroupMember> earlier, List<GroupMember> members) {
     Map<Object, GroupMember> before = byMembership(earlier);
     Map<Object, GroupMember> now = byMembership(members);
-    before.forEach(
-        (membership, member) -> {
-          if (!now.containsKey(membership)) {
-            call(() -> listener.onLeft(member));
-          }
-        });
-    now.forEach(
-        (membership, member) -> {
-          GroupMember known = before.get(membership);
-          if (known == null) {
-            call(() -> listener.onJoined(member));
-          } else if (!member.equals(known)) {
-            call(() -> listener.onChanged(member));
-          }
-        });
+    before.forEach((membership, member) -> {
+      if (!now.containsKey(membership)) {
+        call(() -> listener.onLeft(member));
+      }
+    });
+    now.forEach((membership, member) -> {
+      GroupMember known = before.get(membership);
+      if (known == null) {
+        call(() -> listener.onJoined(member));
+      } else if (!member.equals(known)) {
+        call(() -> listener.onChanged(member));
+      }
+    });
     call(() -> listener.onMembers(members));
   }
 
@@ -136,17 +134,16 @@ public final class GroupFollowing implements Registration, GroupListener {
     var unused =
         group
             .members()
-            .whenComplete(
-                (members, failure) -> {
-                  if (isClosed) {
-                    return;
-                  }
-                  if (failure != null && Failures.unwrap(failure) instanceof EtcdException cause) {
-                    onEnded(cause);
-                  } else {
-                    follow();
-                  }
-                });
+            .whenComplete((members, failure) -> {
+              if (isClosed) {
+                return;
+              }
+              if (failure != null && Failures.unwrap(failure) instanceof EtcdException cause) {
+                onEnded(cause);
+              } else {
+                follow();
+              }
+            });
   }
 
   @Override

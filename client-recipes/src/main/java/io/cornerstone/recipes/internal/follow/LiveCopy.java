@@ -189,12 +189,11 @@ public final class LiveCopy<V, T> implements Registration {
     ChangeListeners<T> calls = newListeners();
     Registration calling = calls.add(listener);
     Slot relaying = new Slot();
-    steps.execute(
-        () -> {
-          Distinct<T> relay = new Distinct<>(calls);
-          relay.accept(value != null ? value : unread);
-          relaying.put(readings.add(relay));
-        });
+    steps.execute(() -> {
+      Distinct<T> relay = new Distinct<>(calls);
+      relay.accept(value != null ? value : unread);
+      relaying.put(readings.add(relay));
+    });
     return () -> {
       relaying.close();
       calling.close();
@@ -271,11 +270,10 @@ public final class LiveCopy<V, T> implements Registration {
       if (!hasValue) {
         changed(first);
       }
-      steps.deliver(
-          () -> {
-            read.complete(null);
-            answered.complete(null);
-          });
+      steps.deliver(() -> {
+        read.complete(null);
+        answered.complete(null);
+      });
       steps.whenDone(source.ended(opened), closed -> {}, this::refused);
     }
 

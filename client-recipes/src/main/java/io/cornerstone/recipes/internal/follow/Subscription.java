@@ -54,12 +54,11 @@ public final class Subscription<T> implements Registration, Topic.Subscriber<T> 
    * first read, which is then repeated until this subscription is closed.
    */
   public CompletableFuture<Void> start() {
-    read(
-        now -> {
-          last = now.first().orElse(null);
-          continueAt(now.revision() + 1, now);
-          started.complete(null);
-        });
+    read(now -> {
+      last = now.first().orElse(null);
+      continueAt(now.revision() + 1, now);
+      started.complete(null);
+    });
     return started;
   }
 

@@ -227,18 +227,16 @@ public final class HeldWork {
     var unusedStop = stopped.thenRunAsync(() -> running.cancel(true), canceller);
     var unusedCancel = result.whenComplete((value, failure) -> running.cancel(true));
     var unusedEnd =
-        running.whenComplete(
-            (value, failure) -> {
-              if (!watchdog.end()) {
-                result.completeExceptionally(watchdog.lost(failure));
-              } else if (failure != null) {
-                Throwable cause = Failures.unwrap(failure);
-                result.completeExceptionally(
-                    isBeforeNestedWork(cause) ? afterWorkBegan(cause) : cause);
-              } else {
-                result.complete(value);
-              }
-            });
+        running.whenComplete((value, failure) -> {
+          if (!watchdog.end()) {
+            result.completeExceptionally(watchdog.lost(failure));
+          } else if (failure != null) {
+            Throwable cause = Failures.unwrap(failure);
+            result.completeExceptionally(isBeforeNestedWork(cause) ? afterWorkBegan(cause) : cause);
+          } else {
+            result.complete(value);
+          }
+        });
     return result;
   }
 

@@ -104,14 +104,12 @@ public final class JointHold extends AbstractHold {
     AtomicBoolean isTold = new AtomicBoolean();
     List<Registration> added =
         keys.stream()
-            .map(
-                key ->
-                    key.onLost(
-                        cause -> {
-                          if (isTold.compareAndSet(false, true)) {
-                            listener.accept(cause);
-                          }
-                        }))
+            .map(key ->
+                key.onLost(cause -> {
+                  if (isTold.compareAndSet(false, true)) {
+                    listener.accept(cause);
+                  }
+                }))
             .toList();
     return () -> added.forEach(Registration::close);
   }
@@ -139,10 +137,9 @@ public final class JointHold extends AbstractHold {
         keys.stream().map(key -> key.release(joint)).toList();
     return ParkingFuture.allOf(releases.toArray(CompletableFuture<?>[]::new))
         .whenComplete((done, failure) -> afterRelease.run())
-        .thenApply(
-            done ->
-                releases.stream().allMatch(one -> Waiting.join(one) == ReleaseOutcome.RELEASED)
-                    ? ReleaseOutcome.RELEASED
-                    : ReleaseOutcome.ALREADY_LOST);
+        .thenApply(done ->
+            releases.stream().allMatch(one -> Waiting.join(one) == ReleaseOutcome.RELEASED)
+                ? ReleaseOutcome.RELEASED
+                : ReleaseOutcome.ALREADY_LOST);
   }
 }

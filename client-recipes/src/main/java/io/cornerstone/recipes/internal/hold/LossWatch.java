@@ -73,13 +73,11 @@ final class LossWatch implements Registration {
   /** Has no effect after the first call, or after {@link #close}. */
   void start() {
     if (state.get() == State.NEW && state.compareAndSet(State.NEW, State.WATCHING)) {
-      steps.execute(
-          () -> {
-            sessionEnd.put(
-                session.onEnded(last -> steps.execute(() -> lose(LossCause.SESSION_ENDED))));
-            sessionStates.put(guarantee.follow(() -> steps.execute(this::readKey)));
-            keyWatch.put(steps.schedule(WATCH_DELAY, this::watchFirst));
-          });
+      steps.execute(() -> {
+        sessionEnd.put(session.onEnded(last -> steps.execute(() -> lose(LossCause.SESSION_ENDED))));
+        sessionStates.put(guarantee.follow(() -> steps.execute(this::readKey)));
+        keyWatch.put(steps.schedule(WATCH_DELAY, this::watchFirst));
+      });
     }
   }
 

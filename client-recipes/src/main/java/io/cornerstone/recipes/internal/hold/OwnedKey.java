@@ -266,24 +266,22 @@ public class OwnedKey extends AbstractHold {
     Executor answers = over.getNumberOfDependents() == 0 ? result::dispatch : environment;
     var unused =
         work.stopOthers()
-            .thenCompose(
-                hasEnded -> {
-                  watch.close(); // Until here, it can report a forced release.
-                  if (hasEnded) {
-                    return place.remove(answers, joint);
-                  }
-                  whenWorkAbandoned.run();
-                  JointDeletion.skip(joint); // The other keys may still wait for the work.
-                  return place.remove(answers, null);
-                })
-            .whenComplete(
-                (existed, refusal) -> {
-                  if (refusal == null) {
-                    deleted(next, existed, result);
-                  } else {
-                    refused(next, Failures.unwrap(refusal), result, before instanceof Refused);
-                  }
-                });
+            .thenCompose(hasEnded -> {
+              watch.close(); // Until here, it can report a forced release.
+              if (hasEnded) {
+                return place.remove(answers, joint);
+              }
+              whenWorkAbandoned.run();
+              JointDeletion.skip(joint); // The other keys may still wait for the work.
+              return place.remove(answers, null);
+            })
+            .whenComplete((existed, refusal) -> {
+              if (refusal == null) {
+                deleted(next, existed, result);
+              } else {
+                refused(next, Failures.unwrap(refusal), result, before instanceof Refused);
+              }
+            });
     return result;
   }
 
@@ -307,11 +305,10 @@ public class OwnedKey extends AbstractHold {
     state.set(new Refused(release.loss()));
     if (!isRepeated) {
       Registration sessionEnd =
-          session.onEnded(
-              last -> {
-                meter.ended(lossDuringRelease());
-                over.complete(null);
-              });
+          session.onEnded(last -> {
+            meter.ended(lossDuringRelease());
+            over.complete(null);
+          });
       var unused = over.thenRun(sessionEnd::close);
       RefusedDeletion.repeat(session, key(), () -> stopAndDelete(null));
     }
@@ -350,10 +347,9 @@ public class OwnedKey extends AbstractHold {
   private void giveWay() {
     var unused =
         stopAndDelete(null)
-            .exceptionally(
-                refusal -> {
-                  LOG.warn("a forced release cannot be acknowledged: {}", key(), refusal);
-                  return ReleaseOutcome.ALREADY_LOST;
-                });
+            .exceptionally(refusal -> {
+              LOG.warn("a forced release cannot be acknowledged: {}", key(), refusal);
+              return ReleaseOutcome.ALREADY_LOST;
+            });
   }
 }

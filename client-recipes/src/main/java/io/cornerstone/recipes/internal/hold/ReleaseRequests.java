@@ -139,16 +139,15 @@ public final class ReleaseRequests {
                 session.client(),
                 () -> Contenders.read(session.client(), prefix, kv -> kv),
                 failure -> released.isDone() || session.state().isFinal())
-            .whenComplete(
-                (contenders, failure) -> {
-                  if (failure != null) {
-                    released.completeExceptionally(failure);
-                  } else if (contenders.isEmpty()) {
-                    released.complete(true);
-                  } else if (!released.isDone()) {
-                    new ReleaseRequester(session, contenders.get(0), request, released).start();
-                  }
-                });
+            .whenComplete((contenders, failure) -> {
+              if (failure != null) {
+                released.completeExceptionally(failure);
+              } else if (contenders.isEmpty()) {
+                released.complete(true);
+              } else if (!released.isDone()) {
+                new ReleaseRequester(session, contenders.get(0), request, released).start();
+              }
+            });
     return released;
   }
 }

@@ -36,16 +36,15 @@ public final class ScopedCall {
     CompletableFuture<T> result = new ParkingFuture<>();
     var unusedWithdrawal = result.whenComplete((value, failure) -> acquired.cancel(false));
     var unusedWork =
-        acquired.whenComplete(
-            (hold, failure) -> {
-              if (failure != null) {
-                result.completeExceptionally(Failures.unwrap(failure));
-              } else if (result.isDone()) {
-                hold.release();
-              } else {
-                releaseAfter(hold.callAsync(() -> begin(() -> work.apply(hold))), hold, result);
-              }
-            });
+        acquired.whenComplete((hold, failure) -> {
+          if (failure != null) {
+            result.completeExceptionally(Failures.unwrap(failure));
+          } else if (result.isDone()) {
+            hold.release();
+          } else {
+            releaseAfter(hold.callAsync(() -> begin(() -> work.apply(hold))), hold, result);
+          }
+        });
     return result;
   }
 
@@ -64,22 +63,19 @@ public final class ScopedCall {
   private static <T> void releaseAfter(
       CompletableFuture<T> work, Hold hold, CompletableFuture<T> result) {
     var unused =
-        work.whenComplete(
-            (value, failure) ->
-                release(hold)
-                    .whenComplete(
-                        (done, ofRelease) ->
-                            complete(result, value, failure != null ? failure : ofRelease)));
+        work.whenComplete((value, failure) ->
+            release(hold)
+                .whenComplete((done, ofRelease) ->
+                    complete(result, value, failure != null ? failure : ofRelease)));
   }
 
   private static CompletableFuture<Void> release(Hold hold) {
     return hold.release()
-        .thenAccept(
-            outcome -> {
-              if (outcome == ReleaseOutcome.ALREADY_LOST && !LossAtRelease.hasSessionEnded(hold)) {
-                throw LossAtRelease.failure(hold);
-              }
-            });
+        .thenAccept(outcome -> {
+          if (outcome == ReleaseOutcome.ALREADY_LOST && !LossAtRelease.hasSessionEnded(hold)) {
+            throw LossAtRelease.failure(hold);
+          }
+        });
   }
 
   private static <T> void complete(

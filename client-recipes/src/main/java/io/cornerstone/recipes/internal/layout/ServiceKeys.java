@@ -74,9 +74,8 @@ public final class ServiceKeys {
         || LimiterState.nameOf(below).isPresent()
         || OnceRecord.nameOf(below).isPresent()
         || SHAPES.stream()
-            .anyMatch(
-                shape ->
-                    shape.name().matcher(name).matches() && shape.value().matcher(value).matches());
+            .anyMatch(shape ->
+                shape.name().matcher(name).matches() && shape.value().matcher(value).matches());
   }
 
   /**

@@ -50,11 +50,10 @@ public final class Meters {
     Meters meters = start(client).orElse(null);
     if (meters != null) {
       var unused =
-          result.whenComplete(
-              (value, failure) -> {
-                String outcome = outcome(failure, whenBlocked != null && whenBlocked.equals(value));
-                subjects.get().forEach(subject -> meters.waitEnded(subject, outcome));
-              });
+          result.whenComplete((value, failure) -> {
+            String outcome = outcome(failure, whenBlocked != null && whenBlocked.equals(value));
+            subjects.get().forEach(subject -> meters.waitEnded(subject, outcome));
+          });
     }
   }
 

@@ -73,14 +73,13 @@ public final class Retry<T> {
     var unused =
         request
             .get()
-            .whenComplete(
-                (response, failure) -> {
-                  if (failure == null) {
-                    onOutcome.accept(new Outcome.Answered<>(response, doubt));
-                  } else {
-                    failed(Failures.unwrap(failure));
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              if (failure == null) {
+                onOutcome.accept(new Outcome.Answered<>(response, doubt));
+              } else {
+                failed(Failures.unwrap(failure));
+              }
+            });
   }
 
   private void failed(Throwable failure) {

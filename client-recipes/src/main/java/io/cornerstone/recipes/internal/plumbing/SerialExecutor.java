@@ -79,12 +79,11 @@ public final class SerialExecutor implements Executor {
   public <T> void whenDone(
       CompletableFuture<T> future, Consumer<? super T> onResult, Consumer<Throwable> onFailure) {
     var unused =
-        future.whenComplete(
-            (result, failure) ->
-                execute(
-                    failure == null
-                        ? () -> onResult.accept(result)
-                        : () -> onFailure.accept(Failures.unwrap(failure))));
+        future.whenComplete((result, failure) ->
+            execute(
+                failure == null
+                    ? () -> onResult.accept(result)
+                    : () -> onFailure.accept(Failures.unwrap(failure))));
   }
 
   /** Runs a step when a future completes in any way. */

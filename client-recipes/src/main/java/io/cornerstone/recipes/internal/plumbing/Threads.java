@@ -53,10 +53,9 @@ public final class Threads {
   private static boolean waitsIn(Thread thread, String classNameEnd, String method) {
     return thread.getState() != Thread.State.RUNNABLE
         && Arrays.stream(thread.getStackTrace())
-            .anyMatch(
-                frame ->
-                    frame.getClassName().endsWith(classNameEnd)
-                        && frame.getMethodName().equals(method));
+            .anyMatch(frame ->
+                frame.getClassName().endsWith(classNameEnd)
+                    && frame.getMethodName().equals(method));
   }
 
   /**

@@ -136,17 +136,14 @@ public final class Compactor implements Registration {
     ages = ages.after(waited);
     OptionalLong target = ages.olderThan(span);
     return isPending(target)
-        .thenCompose(
-            isPending -> {
-              // The sample of the target stays until a later round has seen it compacted, so that a
-              // failed compaction is repeated.
-              target.ifPresent(old -> ages = ages.from(isPending ? old : old + 1));
-              return write(hasNews ? ages.withPresent(span) : ages, read)
-                  .thenCompose(
-                      turn ->
-                          turn.then(
-                              isPending ? () -> compact(target.getAsLong()) : Compactor::nothing));
-            });
+        .thenCompose(isPending -> {
+          // The sample of the target stays until a later round has seen it compacted, so that a
+          // failed compaction is repeated.
+          target.ifPresent(old -> ages = ages.from(isPending ? old : old + 1));
+          return write(hasNews ? ages.withPresent(span) : ages, read)
+              .thenCompose(turn ->
+                  turn.then(isPending ? () -> compact(target.getAsLong()) : Compactor::nothing));
+        });
   }
 
   /**
@@ -174,11 +171,10 @@ public final class Compactor implements Registration {
   private static CompletableFuture<Boolean> unlessCompacted(CompletableFuture<?> request) {
     return request
         .thenApply(answer -> true)
-        .exceptionallyCompose(
-            failure ->
-                Failures.is(failure, EtcdError.COMPACTED)
-                    ? ParkingFuture.completedFuture(false)
-                    : ParkingFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Failures.is(failure, EtcdError.COMPACTED)
+                ? ParkingFuture.completedFuture(false)
+                : ParkingFuture.failedFuture(failure));
   }
 
   /**
@@ -206,16 +202,15 @@ public final class Compactor implements Registration {
         .when(Compare.modRevision(key, Relation.EQUAL, seenRevision))
         .then(Op.put(key, next.encode(read.header().clusterId())))
         .commit()
-        .handle(
-            (answer, failure) -> {
-              boolean isStored = failure == null && answer.succeeded();
-              boolean isLast = isStored && answer.revision() == readRevision + 1;
-              ages = next.writtenAt(isStored ? answer.revision() : readRevision);
-              knownRevision = isLast ? answer.revision() : readRevision;
-              seenRevision = isStored ? answer.revision() : seenRevision;
-              seenNanos = environment.nanos();
-              return new Turn(isStored || failure != null, failure);
-            });
+        .handle((answer, failure) -> {
+          boolean isStored = failure == null && answer.succeeded();
+          boolean isLast = isStored && answer.revision() == readRevision + 1;
+          ages = next.writtenAt(isStored ? answer.revision() : readRevision);
+          knownRevision = isLast ? answer.revision() : readRevision;
+          seenRevision = isStored ? answer.revision() : seenRevision;
+          seenNanos = environment.nanos();
+          return new Turn(isStored || failure != null, failure);
+        });
   }
 
   private void ended(@Nullable Throwable failure) {

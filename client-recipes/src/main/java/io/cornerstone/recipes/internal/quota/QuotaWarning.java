@@ -67,14 +67,11 @@ public final class QuotaWarning {
       Client client, Bytes readable, List<StatusResult> members) {
     return members.stream()
         .max(Comparator.comparingLong(status -> percent(status.storage())))
-        .filter(
-            status ->
-                isLarge(status.storage()) || status.header().revision() >= UNCOMPACTED_REVISIONS)
-        .map(
-            status ->
-                hasFirstRevision(client, readable)
-                    .thenApply(
-                        hasFirst -> of(status.storage(), status.header().revision(), hasFirst)))
+        .filter(status ->
+            isLarge(status.storage()) || status.header().revision() >= UNCOMPACTED_REVISIONS)
+        .map(status ->
+            hasFirstRevision(client, readable)
+                .thenApply(hasFirst -> of(status.storage(), status.header().revision(), hasFirst)))
         .orElseGet(() -> ParkingFuture.completedFuture(Optional.empty()));
   }
 

@@ -65,12 +65,11 @@ public final class KeyWatch implements Registration {
     var unused =
         started
             .created()
-            .thenAccept(
-                revision -> {
-                  if (revision != from - 1) {
-                    recheck(key, from);
-                  }
-                });
+            .thenAccept(revision -> {
+              if (revision != from - 1) {
+                recheck(key, from);
+              }
+            });
   }
 
   /**
@@ -98,12 +97,11 @@ public final class KeyWatch implements Registration {
           }
 
           private void run(Runnable step) {
-            steps.execute(
-                () -> {
-                  if (!isClosed.get()) {
-                    step.run();
-                  }
-                });
+            steps.execute(() -> {
+              if (!isClosed.get()) {
+                step.run();
+              }
+            });
           }
         };
     KeyWatch watch = new KeyWatch(client, listener);
@@ -131,13 +129,12 @@ public final class KeyWatch implements Registration {
     var unused =
         Retry.untilAnswered(
                 client, () -> UrgentReads.of(client).get(key, keysOnly), failure -> isOver.get())
-            .whenComplete(
-                (read, failure) -> {
-                  // After a failure, the read of the listener meets it and reports it.
-                  if (failure != null || !isUnchanged(read, from)) {
-                    changed(false);
-                  }
-                });
+            .whenComplete((read, failure) -> {
+              // After a failure, the read of the listener meets it and reports it.
+              if (failure != null || !isUnchanged(read, from)) {
+                changed(false);
+              }
+            });
   }
 
   private static boolean isUnchanged(GetResult read, long from) {

@@ -271,9 +271,8 @@ public final class RangeFollower implements Registration {
         own.close();
         return;
       }
-      afterList(
-          () ->
-              apply(batch.events().stream().filter(one -> one.modRevision() > listedAt).toList()));
+      afterList(() ->
+          apply(batch.events().stream().filter(one -> one.modRevision() > listedAt).toList()));
     }
 
     private void apply(List<WatchEvent> events) {

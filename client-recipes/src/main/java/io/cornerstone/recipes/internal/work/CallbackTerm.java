@@ -108,13 +108,12 @@ public final class CallbackTerm {
         };
     return tasks
         .startCleanUp(closing, !isStrict, code)
-        .thenCompose(
-            intercepted ->
-                isOpen
-                    ? tasks
-                        .startCleanUp(closingDirectly, !isStrict, code)
-                        .thenApply(direct -> combine(intercepted, direct))
-                    : ParkingFuture.completedFuture(intercepted));
+        .thenCompose(intercepted ->
+            isOpen
+                ? tasks
+                    .startCleanUp(closingDirectly, !isStrict, code)
+                    .thenApply(direct -> combine(intercepted, direct))
+                : ParkingFuture.completedFuture(intercepted));
   }
 
   /** The first failure counts, since it has often caused the second. */

@@ -130,11 +130,10 @@ public final class HungHandlers implements Registration {
     Slot mark = new Slot();
     var unused =
         task.timedOut()
-            .thenRun(
-                () -> {
-                  Instant at = JobClock.now(client);
-                  delay.put(task.afterUserTime(STOP_TIME, () -> markIfStuck(task, item, at, mark)));
-                });
+            .thenRun(() -> {
+              Instant at = JobClock.now(client);
+              delay.put(task.afterUserTime(STOP_TIME, () -> markIfStuck(task, item, at, mark)));
+            });
     return () -> {
       delay.close();
       mark.close();

@@ -160,30 +160,28 @@ public final class Lanes<I> {
 
   public void start() {
     series.add(this);
-    steps.execute(
-        () -> {
-          lanes.subList(0, prefetch).forEach(Lane::rest);
-          lanes.subList(prefetch, lanes.size()).forEach(Lane::begin);
-          Registration keeperEnd = sessions.onEnded(this::close);
-          steps.whenDone(
-              allEnded,
-              () -> {
-                series.remove(this);
-                keeperEnd.close();
-                hung.close();
-              });
-        });
+    steps.execute(() -> {
+      lanes.subList(0, prefetch).forEach(Lane::rest);
+      lanes.subList(prefetch, lanes.size()).forEach(Lane::begin);
+      Registration keeperEnd = sessions.onEnded(this::close);
+      steps.whenDone(
+          allEnded,
+          () -> {
+            series.remove(this);
+            keeperEnd.close();
+            hung.close();
+          });
+    });
   }
 
   /** Takes no further items. Completes when the deliveries in progress have ended. */
   @CanIgnoreReturnValue
   public CompletableFuture<Void> close() {
     isClosed = true;
-    steps.execute(
-        () -> {
-          endResting();
-          lanes.forEach(Lane::stopWaiting);
-        });
+    steps.execute(() -> {
+      endResting();
+      lanes.forEach(Lane::stopWaiting);
+    });
     return allEnded;
   }
 

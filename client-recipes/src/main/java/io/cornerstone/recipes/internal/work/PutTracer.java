@@ -41,14 +41,13 @@ public final class PutTracer {
   public Optional<TraceParent> onPut(String queue, CompletableFuture<?> put) {
     CompletableFuture<Void> ended = new ParkingFuture<>();
     var unused =
-        put.whenComplete(
-            (id, failure) -> {
-              if (failure == null) {
-                ended.complete(null);
-              } else {
-                ended.completeExceptionally(Failures.unwrap(failure));
-              }
-            });
+        put.whenComplete((id, failure) -> {
+          if (failure == null) {
+            ended.complete(null);
+          } else {
+            ended.completeExceptionally(Failures.unwrap(failure));
+          }
+        });
     try {
       return interceptor.onPut(queue, ended).map(PutTracer::parse);
     } catch (Throwable e) {
@@ -59,9 +58,7 @@ public final class PutTracer {
 
   private static TraceParent parse(String text) {
     return TraceParent.parse(text)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "not a traceparent of version 00: " + Printable.of(text)));
+        .orElseThrow(() ->
+            new IllegalArgumentException("not a traceparent of version 00: " + Printable.of(text)));
   }
 }

@@ -246,16 +246,14 @@ public final class RunningWork {
      * or after this activity has ended.
      */
     public void interrupt() {
-      locked(
-          () -> {
-            List<Activity> ofThread = byThread.get(thread);
-            boolean isReached = !isOfCaller() && ofThread.contains(this);
-            if (isReached) {
-              execution.stop(
-                  Reason.CANCELLED, ofThread.stream().map(work -> work.execution).toList());
-            }
-            return isReached;
-          });
+      locked(() -> {
+        List<Activity> ofThread = byThread.get(thread);
+        boolean isReached = !isOfCaller() && ofThread.contains(this);
+        if (isReached) {
+          execution.stop(Reason.CANCELLED, ofThread.stream().map(work -> work.execution).toList());
+        }
+        return isReached;
+      });
     }
 
     Optional<Throwable> stack() {

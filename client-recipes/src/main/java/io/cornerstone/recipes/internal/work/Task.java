@@ -210,18 +210,16 @@ public final class Task {
    * run this task while it cleans up.
    */
   public WorkEnd runStepHere(Code code) {
-    return asActivity(
-        () -> {
-          Call call = new Call(code);
-          if (Thread.currentThread().isInterrupted()) {
-            return CutOff.NOT_BEGUN;
-          }
-          if (call.run() instanceof InterruptedException
-              || Thread.currentThread().isInterrupted()) {
-            call.stops.note(Reason.CANCELLED);
-          }
-          return call.end(null);
-        });
+    return asActivity(() -> {
+      Call call = new Call(code);
+      if (Thread.currentThread().isInterrupted()) {
+        return CutOff.NOT_BEGUN;
+      }
+      if (call.run() instanceof InterruptedException || Thread.currentThread().isInterrupted()) {
+        call.stops.note(Reason.CANCELLED);
+      }
+      return call.end(null);
+    });
   }
 
   /**
@@ -229,39 +227,37 @@ public final class Task {
    * as stuck if it takes too long, even without an interrupt.
    */
   WorkEnd runCleanUp(boolean isInterruptible, Code code) {
-    return asActivity(
-        () -> {
-          if (!isInterruptible) {
-            requireNonNull(activity).spare();
-          }
-          Call call = new Call(code);
-          // If this work closes the coordinator, the closing must continue on another thread.
-          Registration visit = WorkContext.current().with(runner.work()).enter();
-          Registration timer = warnIfStuck(call, "the call of onRevoked");
-          try (visit;
-              timer) {
-            var unused = call.run();
-          }
-          return call.end(null);
-        });
+    return asActivity(() -> {
+      if (!isInterruptible) {
+        requireNonNull(activity).spare();
+      }
+      Call call = new Call(code);
+      // If this work closes the coordinator, the closing must continue on another thread.
+      Registration visit = WorkContext.current().with(runner.work()).enter();
+      Registration timer = warnIfStuck(call, "the call of onRevoked");
+      try (visit;
+          timer) {
+        var unused = call.run();
+      }
+      return call.end(null);
+    });
   }
 
   WorkEnd runUnder(Hold hold, Code code) {
-    return asActivity(
-        () -> {
-          if (isStopped || isClosing()) {
-            return CutOff.NOT_BEGUN;
-          }
-          List<Call> begun = new ArrayList<>(1);
-          try {
-            hold.call(() -> begun.add(watched(code)));
-          } catch (Exception lost) { // Only the watchdog of the hold throws.
-            return begun.isEmpty()
-                ? new CutOff(Cause.NOT_BEGUN, Optional.empty(), Optional.of(lost))
-                : begun.get(0).end(lost);
-          }
-          return begun.get(0).end(null);
-        });
+    return asActivity(() -> {
+      if (isStopped || isClosing()) {
+        return CutOff.NOT_BEGUN;
+      }
+      List<Call> begun = new ArrayList<>(1);
+      try {
+        hold.call(() -> begun.add(watched(code)));
+      } catch (Exception lost) { // Only the watchdog of the hold throws.
+        return begun.isEmpty()
+            ? new CutOff(Cause.NOT_BEGUN, Optional.empty(), Optional.of(lost))
+            : begun.get(0).end(lost);
+      }
+      return begun.get(0).end(null);
+    });
   }
 
   /** Ends a task that has got no thread, or whose runner has thrown. */

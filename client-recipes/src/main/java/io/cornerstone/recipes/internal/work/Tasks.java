@@ -95,11 +95,10 @@ public final class Tasks implements Executor {
   CompletableFuture<WorkEnd> startCleanUp(Task task, boolean isInterruptible, Task.Code code) {
     Supplier<WorkEnd> run = () -> task.runCleanUp(isInterruptible, code);
     return submit(threads, ownsThreads, task, run)
-        .thenCompose(
-            end ->
-                task.hasBegun()
-                    ? ParkingFuture.completedFuture(end)
-                    : submit(runner.environment(), false, task, run));
+        .thenCompose(end ->
+            task.hasBegun()
+                ? ParkingFuture.completedFuture(end)
+                : submit(runner.environment(), false, task, run));
   }
 
   /** See {@link RunningWork#expect}. */

@@ -54,12 +54,10 @@ public sealed interface WorkEnd {
 
     /** Returns what the work has thrown, unless it has only passed on its interrupt or the loss. */
     public Optional<Throwable> fault() {
-      return thrown.filter(
-          failure ->
-              Failures.causes(failure)
-                  .noneMatch(
-                      one ->
-                          one instanceof InterruptedException || one instanceof HoldLostException));
+      return thrown.filter(failure ->
+          Failures.causes(failure)
+              .noneMatch(
+                  one -> one instanceof InterruptedException || one instanceof HoldLostException));
     }
   }
 

@@ -100,16 +100,15 @@ final class Declarations {
     }
     session = next;
     Instant now = JobClock.now(next.client());
-    wanted.replaceAll(
-        (name, own) ->
-            new Declaration(
-                own.application(),
-                own.instance(),
-                own.schedule(),
-                now,
-                firstRevisions.getOrDefault(name, 0L),
-                own.awaitedRun(),
-                false));
+    wanted.replaceAll((name, own) ->
+        new Declaration(
+            own.application(),
+            own.instance(),
+            own.schedule(),
+            now,
+            firstRevisions.getOrDefault(name, 0L),
+            own.awaitedRun(),
+            false));
     unwritten.clear();
     unwritten.addAll(wanted.keySet());
     flush();

@@ -279,12 +279,8 @@ final class Job {
         .context()
         .sessions()
         .current()
-        .filter(
-            own ->
-                live.instances()
-                    .withSession(own.leaseId())
-                    .filter(this::hasOwnSchedule)
-                    .isPresent());
+        .filter(own ->
+            live.instances().withSession(own.leaseId()).filter(this::hasOwnSchedule).isPresent());
   }
 
   private boolean hasOwnSchedule(Instance instance) {

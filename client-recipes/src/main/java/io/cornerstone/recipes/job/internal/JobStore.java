@@ -69,29 +69,27 @@ public final class JobStore {
    */
   public CompletableFuture<Boolean> stop(long run) {
     return live()
-        .thenCompose(
-            live -> {
-              if (live.hold().isEmpty() || live.runToken() != run) {
-                return ParkingFuture.completedFuture(false);
-              }
-              KeyValue hold = live.hold().get();
-              List<Op> writes = new ArrayList<>();
-              // A put that names the lease would need the rights to all keys of that session.
-              writes.add(Op.put(hold.key(), hold.value(), PutOptions.DEFAULT.withIgnoreLease()));
-              live.state()
-                  .map(state -> Change.from(state).stop(JobClock.now(client)))
-                  .ifPresent(change -> writes.addAll(change.writes(keys)));
-              return client
-                  .txn()
-                  .when(
-                      isUnchanged(hold),
-                      Compare.modRevision(keys.state(), Relation.EQUAL, live.stateRevision()))
-                  .then(writes)
-                  .commit()
-                  .thenCompose( // A run changes its state at most twice, so this ends.
-                      result ->
-                          result.succeeded() ? ParkingFuture.completedFuture(true) : stop(run));
-            });
+        .thenCompose(live -> {
+          if (live.hold().isEmpty() || live.runToken() != run) {
+            return ParkingFuture.completedFuture(false);
+          }
+          KeyValue hold = live.hold().get();
+          List<Op> writes = new ArrayList<>();
+          // A put that names the lease would need the rights to all keys of that session.
+          writes.add(Op.put(hold.key(), hold.value(), PutOptions.DEFAULT.withIgnoreLease()));
+          live.state()
+              .map(state -> Change.from(state).stop(JobClock.now(client)))
+              .ifPresent(change -> writes.addAll(change.writes(keys)));
+          return client
+              .txn()
+              .when(
+                  isUnchanged(hold),
+                  Compare.modRevision(keys.state(), Relation.EQUAL, live.stateRevision()))
+              .then(writes)
+              .commit()
+              .thenCompose( // A run changes its state at most twice, so this ends.
+                  result -> result.succeeded() ? ParkingFuture.completedFuture(true) : stop(run));
+        });
   }
 
   /**
@@ -102,17 +100,16 @@ public final class JobStore {
    */
   public CompletableFuture<Boolean> giveUp(long run) {
     return live()
-        .thenCompose(
-            live -> {
-              if (live.hold().isEmpty() && run == 0) {
-                return giveUpAwaited(live);
-              } else if (!live.isStuck() || live.runToken() != run) {
-                return ParkingFuture.completedFuture(false);
-              }
-              KeyValue hold = live.hold().orElseThrow();
-              long line = live.state().map(state -> state.lines() - 1).orElse(0L);
-              return giveUp(line, hold.key(), () -> List.of(isUnchanged(hold)));
-            });
+        .thenCompose(live -> {
+          if (live.hold().isEmpty() && run == 0) {
+            return giveUpAwaited(live);
+          } else if (!live.isStuck() || live.runToken() != run) {
+            return ParkingFuture.completedFuture(false);
+          }
+          KeyValue hold = live.hold().orElseThrow();
+          long line = live.state().map(state -> state.lines() - 1).orElse(0L);
+          return giveUp(line, hold.key(), () -> List.of(isUnchanged(hold)));
+        });
   }
 
   /** Deletes a hold, and notes that in the line of its run. */
@@ -154,12 +151,11 @@ public final class JobStore {
     return client
         .kv()
         .get(key)
-        .thenApply(
-            found ->
-                found.first().flatMap(kv -> HistoryLine.decode(kv.value())).stream()
-                    .filter(line -> line.number() == number && line.outcome() != Outcome.MISSED)
-                    .<Op>map(line -> Op.put(key, change.apply(line).encode()))
-                    .toList());
+        .thenApply(found ->
+            found.first().flatMap(kv -> HistoryLine.decode(kv.value())).stream()
+                .filter(line -> line.number() == number && line.outcome() != Outcome.MISSED)
+                .<Op>map(line -> Op.put(key, change.apply(line).encode()))
+                .toList());
   }
 
   private CompletableFuture<LiveKeys> live() {

@@ -27,9 +27,8 @@ final class Preference {
   static List<LeaseId> byHash(String job, List<LeaseId> instances) {
     return instances.stream()
         .sorted(
-            Comparator.comparingLong(
-                lease ->
-                    Hashing.farmHashFingerprint64().hashString(job + lease.hex(), UTF_8).asLong()))
+            Comparator.comparingLong(lease ->
+                Hashing.farmHashFingerprint64().hashString(job + lease.hex(), UTF_8).asLong()))
         .toList();
   }
 

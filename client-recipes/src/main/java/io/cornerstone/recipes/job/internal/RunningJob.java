@@ -145,12 +145,11 @@ final class RunningJob implements JobRun {
   /** Leaves the attempt to another instance, or to a later session. It does not count. */
   void withdraw() {
     returned.complete(null);
-    steps.execute(
-        () -> {
-          if (phase == Phase.WORKING) {
-            record(claim.withdraw(JobClock.now(client)));
-          }
-        });
+    steps.execute(() -> {
+      if (phase == Phase.WORKING) {
+        record(claim.withdraw(JobClock.now(client)));
+      }
+    });
   }
 
   CompletableFuture<Void> released() {
@@ -176,14 +175,13 @@ final class RunningJob implements JobRun {
     grace.ifPresent(
         time -> steps.whenDone(returned, Environment.of(client).after(time, task::stop)::close));
     if (task.isThreadGone()) { // It has called System.exit, and will never return.
-      steps.execute(
-          () -> {
-            if (phase == Phase.STUCK) {
-              release(ParkingFuture.completedFuture(null));
-            } else {
-              end(new Result(Outcome.CUT_OFF, "the job has ended its process"));
-            }
-          });
+      steps.execute(() -> {
+        if (phase == Phase.STUCK) {
+          release(ParkingFuture.completedFuture(null));
+        } else {
+          end(new Result(Outcome.CUT_OFF, "the job has ended its process"));
+        }
+      });
     }
   }
 
@@ -214,17 +212,16 @@ final class RunningJob implements JobRun {
 
   /** Interrupts the work after {@link JobStore#stop}, which has recorded the outcome already. */
   void stop() {
-    steps.execute(
-        () -> {
-          if (phase == Phase.WORKING) {
-            LOG.warn("the job {} was stopped on request for {}", keys.name(), scheduledAt());
-            hold.beginEnding();
-            task.markCutOff();
-            // A step can run on the thread of the work, where a stop would have no effect.
-            Environment.of(client).execute(task::stop);
-            onRecorded();
-          }
-        });
+    steps.execute(() -> {
+      if (phase == Phase.WORKING) {
+        LOG.warn("the job {} was stopped on request for {}", keys.name(), scheduledAt());
+        hold.beginEnding();
+        task.markCutOff();
+        // A step can run on the thread of the work, where a stop would have no effect.
+        Environment.of(client).execute(task::stop);
+        onRecorded();
+      }
+    });
   }
 
   /**
@@ -233,18 +230,17 @@ final class RunningJob implements JobRun {
    * repeats an ending that takes too long. That has no effect if the first one has got through.
    */
   void supervise() {
-    steps.execute(
-        () -> {
-          boolean awaitsCluster = phase == Phase.RECORDING && !hold.excludesOthers();
-          if (hadReturnedAtLastCheck && phase != Phase.RELEASED && !awaitsCluster) {
-            String detail = "an error such as OutOfMemoryError has hidden the outcome of the run";
-            record(
-                ending != null
-                    ? ending
-                    : claim.end(Outcome.FAILED, detail, options, JobClock.now(client)));
-          }
-          hadReturnedAtLastCheck = returned.isDone();
-        });
+    steps.execute(() -> {
+      boolean awaitsCluster = phase == Phase.RECORDING && !hold.excludesOthers();
+      if (hadReturnedAtLastCheck && phase != Phase.RELEASED && !awaitsCluster) {
+        String detail = "an error such as OutOfMemoryError has hidden the outcome of the run";
+        record(
+            ending != null
+                ? ending
+                : claim.end(Outcome.FAILED, detail, options, JobClock.now(client)));
+      }
+      hadReturnedAtLastCheck = returned.isDone();
+    });
   }
 
   private void enter(Phase next) {

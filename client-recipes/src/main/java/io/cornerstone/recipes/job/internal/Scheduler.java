@@ -146,14 +146,13 @@ public final class Scheduler {
   /** The coordinator is closing, and has stopped waiting for the work. */
   private CompletableFuture<Void> recordShutdowns() {
     CompletableFuture<Void> recorded = new ParkingFuture<>();
-    steps.execute(
-        () -> {
-          CompletableFuture<?>[] writes =
-              shared.runs().stream()
-                  .map(RunningJob::recordShutdown)
-                  .toArray(CompletableFuture<?>[]::new);
-          var unused = ParkingFuture.allOf(writes).thenRun(() -> recorded.complete(null));
-        });
+    steps.execute(() -> {
+      CompletableFuture<?>[] writes =
+          shared.runs().stream()
+              .map(RunningJob::recordShutdown)
+              .toArray(CompletableFuture<?>[]::new);
+      var unused = ParkingFuture.allOf(writes).thenRun(() -> recorded.complete(null));
+    });
     return recorded;
   }
 
@@ -231,26 +230,23 @@ public final class Scheduler {
         job.runsOnThisThread()
             ? Optional.empty()
             : Optional.of(options.closeTimeout().dividedBy(2));
-    steps.execute(
-        () ->
-            job.stop(
-                jobs.remove(name, job) ? Optional.of(declarations.remove(name)) : Optional.empty(),
-                patience));
+    steps.execute(() ->
+        job.stop(
+            jobs.remove(name, job) ? Optional.of(declarations.remove(name)) : Optional.empty(),
+            patience));
     names.remove(name, job);
     return job.stopped();
   }
 
   private void apply(Map<Bytes, Optional<KeyValue>> changes) {
     Set<String> changed = new LinkedHashSet<>();
-    changes.forEach(
-        (key, value) ->
-            JobKeys.of(key)
-                .ifPresent(
-                    job -> {
-                      store(job.name(), key, value);
-                      declarations.onChanged(job.name(), key, value.map(KeyValue::value));
-                      changed.add(job.name());
-                    }));
+    changes.forEach((key, value) ->
+        JobKeys.of(key)
+            .ifPresent(job -> {
+              store(job.name(), key, value);
+              declarations.onChanged(job.name(), key, value.map(KeyValue::value));
+              changed.add(job.name());
+            }));
     for (String name : changed) {
       Job job = jobs.get(name);
       if (job != null) {

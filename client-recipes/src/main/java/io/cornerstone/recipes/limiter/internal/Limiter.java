@@ -147,15 +147,14 @@ public final class Limiter {
 
   /** Adopts the new rate. The reserved span of time stays, and now buys permits at that rate. */
   public void onRateChanged() {
-    steps.execute(
-        () -> {
-          rate = latestRate.get();
-          reservations.setRate(rate);
-          covered = Set.of();
-          plannedEndNanos = Long.MAX_VALUE;
-          List.copyOf(waiters).forEach(this::refuseIfTooLarge);
-          serve();
-        });
+    steps.execute(() -> {
+      rate = latestRate.get();
+      reservations.setRate(rate);
+      covered = Set.of();
+      plannedEndNanos = Long.MAX_VALUE;
+      List.copyOf(waiters).forEach(this::refuseIfTooLarge);
+      serve();
+    });
   }
 
   /**
@@ -255,11 +254,10 @@ public final class Limiter {
   private void serveAfter(long nanos) {
     Registration due = steps.schedule(Duration.ofNanos(nanos), this::serve);
     Registration moves = JobClock.onMoved(() -> steps.execute(this::serve));
-    timer.put(
-        () -> {
-          due.close();
-          moves.close();
-        });
+    timer.put(() -> {
+      due.close();
+      moves.close();
+    });
   }
 
   /** Reserves a span for the first waiters, and refuses those for whom it would come too late. */

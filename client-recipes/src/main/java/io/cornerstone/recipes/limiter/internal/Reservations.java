@@ -138,12 +138,11 @@ final class Reservations {
   private Seen see(Bytes value) {
     LimiterState state =
         LimiterState.decode(value)
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        Printable.of(
-                            "the key %s is not that of a rate limiter of this version; delete it, or use another name"
-                                .formatted(key))));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    Printable.of(
+                        "the key %s is not that of a rate limiter of this version; delete it, or use another name"
+                            .formatted(key))));
     clock.adopt(state.writtenNanos());
     return new Seen(state, Deadline.after(FRESH, client));
   }

@@ -257,17 +257,15 @@ public final class AsyncEntry {
     }
     return watched
         .handle((done, thrown) -> thrown instanceof HoldLostException ? thrown : failure)
-        .thenCompose(
-            thrown ->
-                release
-                    .get()
-                    .handle(
-                        (outcome, refusal) -> {
-                          if (outcome == ReleaseOutcome.ALREADY_LOST) {
-                            run.noteLossAtRelease();
-                          }
-                          return run.objection(thrown).or(() -> ofRelease(refusal, failure));
-                        }));
+        .thenCompose(thrown ->
+            release
+                .get()
+                .handle((outcome, refusal) -> {
+                  if (outcome == ReleaseOutcome.ALREADY_LOST) {
+                    run.noteLossAtRelease();
+                  }
+                  return run.objection(thrown).or(() -> ofRelease(refusal, failure));
+                }));
   }
 
   private Optional<Throwable> ofRelease(@Nullable Throwable refusal, @Nullable Throwable ofWork) {

@@ -105,20 +105,18 @@ final class AsyncWait {
     Registration listening =
         context
             .sessions()
-            .onSession(
-                session -> {
-                  if (!session.state().isFinal()) {
-                    opened.complete(session);
-                  }
-                });
+            .onSession(session -> {
+              if (!session.state().isFinal()) {
+                opened.complete(session);
+              }
+            });
     Registration ending =
         context.sessions().onEnded(() -> opened.completeExceptionally(Lifecycle.closed()));
     var unused =
-        opened.whenComplete(
-            (session, failure) -> {
-              listening.close();
-              ending.close();
-            });
+        opened.whenComplete((session, failure) -> {
+          listening.close();
+          ending.close();
+        });
     then(opened, this::request);
   }
 
@@ -152,14 +150,13 @@ final class AsyncWait {
   private <V> void then(CompletableFuture<V> step, Consumer<V> next) {
     var unusedCancel = result.whenComplete((entry, failure) -> step.cancel(true));
     var unusedNext =
-        step.whenComplete(
-            (value, failure) -> {
-              if (failure == null) {
-                attempt(() -> next.accept(value));
-              } else {
-                fail(Failures.unwrap(failure));
-              }
-            });
+        step.whenComplete((value, failure) -> {
+          if (failure == null) {
+            attempt(() -> next.accept(value));
+          } else {
+            fail(Failures.unwrap(failure));
+          }
+        });
   }
 
   private void attempt(Runnable step) {

@@ -44,10 +44,9 @@ public final class AwaitedStage {
     }
     CompletableFuture<Void> unsafe = HeldWork.endOfWatchOnThisThread();
     Executor threads = environment.threads("cornerstone-stop");
-    return Execution.onStop(
-        () -> {
-          var unused = unsafe.thenRunAsync(() -> work.cancel(true), threads);
-        });
+    return Execution.onStop(() -> {
+      var unused = unsafe.thenRunAsync(() -> work.cancel(true), threads);
+    });
   }
 
   private static void awaitOrCancel(Client client, CompletableFuture<?> work)

@@ -50,12 +50,11 @@ public final class DetachedHold {
     // A loss ends the wait too, because the user might never close a lost hold.
     Registration loss = hold.onLost(cause -> ended.complete(null));
     var unused =
-        ended.thenRun(
-            () -> {
-              loss.close();
-              claim.close();
-              part.forget();
-            });
+        ended.thenRun(() -> {
+          loss.close();
+          claim.close();
+          part.forget();
+        });
   }
 
   void whenEnded(Runnable action) {

@@ -142,9 +142,8 @@ public final class KeptLocks {
         : ofThread.stream()
             .filter(wanted::overlaps)
             .findFirst()
-            .map(
-                kept ->
-                    "the transaction of this thread keeps %s until it ends"
-                        .formatted(Printable.of(kept.title())));
+            .map(kept ->
+                "the transaction of this thread keeps %s until it ends"
+                    .formatted(Printable.of(kept.title())));
   }
 }

@@ -20,11 +20,10 @@ final class TraceHeaders {
   /** With the span in both formats. Readers of B3's several headers also accept its single one. */
   static TraceHeaders of(Optional<TraceParent> span) {
     TraceHeaders headers = new TraceHeaders();
-    span.ifPresent(
-        put -> {
-          headers.set(W3C, put.toString());
-          headers.set(B3, put.traceId() + "-" + put.spanId() + (put.isSampled() ? "-1" : "-0"));
-        });
+    span.ifPresent(put -> {
+      headers.set(W3C, put.toString());
+      headers.set(B3, put.traceId() + "-" + put.spanId() + (put.isSampled() ? "-1" : "-0"));
+    });
     return headers;
   }
 

@@ -200,11 +200,10 @@ final class CountChange {
               client, client.kv().get(batch, GetOptions.DEFAULT.withRevision(revision)));
       found
           .kvs()
-          .forEach(
-              kv ->
-                  keys.checkpoint(kv)
-                      .filter(saved -> source.partitions().contains(saved.partition()))
-                      .ifPresent(saved -> values.put(saved.partition(), kv.value())));
+          .forEach(kv ->
+              keys.checkpoint(kv)
+                  .filter(saved -> source.partitions().contains(saved.partition()))
+                  .ifPresent(saved -> values.put(saved.partition(), kv.value())));
     }
     return Collections.unmodifiableMap(values);
   }

@@ -70,19 +70,18 @@ final class FailureReport {
     String text = Failures.describe(failure);
     Instant now = JobClock.now(client).truncatedTo(ChronoUnit.MILLIS);
     long untilNanos = environment.nanos() + recovery.toNanos();
-    steps.execute(
-        () -> {
-          Failing before = failing.get(partition);
-          LastError error =
-              before == null
-                  ? new LastError(partition, 1, now, now, text)
-                  : new LastError(
-                      partition, before.error().failures() + 1, before.error().since(), now, text);
-          failing.put(partition, new Failing(error, untilNanos));
-          if (!isActive) {
-            updateAfter(FIRST_DELAY);
-          }
-        });
+    steps.execute(() -> {
+      Failing before = failing.get(partition);
+      LastError error =
+          before == null
+              ? new LastError(partition, 1, now, now, text)
+              : new LastError(
+                  partition, before.error().failures() + 1, before.error().since(), now, text);
+      failing.put(partition, new Failing(error, untilNanos));
+      if (!isActive) {
+        updateAfter(FIRST_DELAY);
+      }
+    });
   }
 
   /** Deletes the key in the background, unless it goes with the session. */

@@ -183,15 +183,14 @@ public final class InOrderConsumer<T> {
 
   private void log(Delivery<T> item, int attempt, boolean isFinal, WorkEnd.Failed end) {
     end.context()
-        .run(
-            () ->
-                LOG.warn(
-                    "an item was not handled and {}: queue={}, item={}, attempts={}",
-                    isFinal ? "becomes a dead letter" : "is tried again",
-                    name,
-                    item.itemId(),
-                    attempt,
-                    end.failure()));
+        .run(() ->
+            LOG.warn(
+                "an item was not handled and {}: queue={}, item={}, attempts={}",
+                isFinal ? "becomes a dead letter" : "is tried again",
+                name,
+                item.itemId(),
+                attempt,
+                end.failure()));
   }
 
   /** Throws if the attempt is cut off. */

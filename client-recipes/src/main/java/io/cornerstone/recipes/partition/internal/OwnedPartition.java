@@ -139,9 +139,8 @@ public final class OwnedPartition extends AbstractHold {
       environment.execute(() -> lossListeners.notifyListeners(loss.get()));
       stopWork();
     }
-    environment.execute(
-        () ->
-            gone.complete(loss.isEmpty() ? ReleaseOutcome.RELEASED : ReleaseOutcome.ALREADY_LOST));
+    environment.execute(() ->
+        gone.complete(loss.isEmpty() ? ReleaseOutcome.RELEASED : ReleaseOutcome.ALREADY_LOST));
   }
 
   /**
@@ -149,12 +148,11 @@ public final class OwnedPartition extends AbstractHold {
    * run on any thread, also on that of the work.
    */
   private void stopWork() {
-    environment.execute(
-        () -> {
-          var unused =
-              work.stopOthers(store.patience())
-                  .whenComplete((hasEnded, failure) -> stopped.complete(null));
-        });
+    environment.execute(() -> {
+      var unused =
+          work.stopOthers(store.patience())
+              .whenComplete((hasEnded, failure) -> stopped.complete(null));
+    });
   }
 
   /** Calls a listener of the user, who may release this partition from there. */

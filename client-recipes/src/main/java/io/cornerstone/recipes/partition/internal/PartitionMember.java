@@ -165,14 +165,12 @@ public final class PartitionMember {
     Ownership next = new Ownership(session, store, steps, events);
     ownership = next;
     sessionEnd.put(
-        session.onEnded(
-            last ->
-                steps.execute(
-                    () -> {
-                      if (ownership == next) {
-                        endOwnership();
-                      }
-                    })));
+        session.onEnded(last ->
+            steps.execute(() -> {
+              if (ownership == next) {
+                endOwnership();
+              }
+            })));
   }
 
   private void endOwnership() {
@@ -271,23 +269,22 @@ public final class PartitionMember {
   private CompletableFuture<Void> leave() {
     isClosed = true;
     closing.close();
-    steps.execute(
-        () -> {
-          if (hasBegunLeaving()) {
-            return;
-          }
-          state = State.LEAVING;
-          subscriptions.forEach(Registration::close);
-          evictions.observe(List.of());
-          if (memberKey != null && ownership != null) {
-            ownership.keepAtMost(0);
-            Session session = ownership.session();
-            steps.whenDone(memberKey.closeAsync(), () -> readOwners(session));
-          } else {
-            Optional.ofNullable(memberKey).ifPresent(KeptKey::closeAsync);
-            beginReleasing();
-          }
-        });
+    steps.execute(() -> {
+      if (hasBegunLeaving()) {
+        return;
+      }
+      state = State.LEAVING;
+      subscriptions.forEach(Registration::close);
+      evictions.observe(List.of());
+      if (memberKey != null && ownership != null) {
+        ownership.keepAtMost(0);
+        Session session = ownership.session();
+        steps.whenDone(memberKey.closeAsync(), () -> readOwners(session));
+      } else {
+        Optional.ofNullable(memberKey).ifPresent(KeptKey::closeAsync);
+        beginReleasing();
+      }
+    });
     return left.copy();
   }
 
@@ -338,12 +335,11 @@ public final class PartitionMember {
         LOG.warn(
             "a foreign key can stop all moves of partitions; delete {}", roster.foreignKey().get());
       }
-      steps.execute(
-          () -> {
-            if (!hasBegunLeaving()) {
-              learn(next);
-            }
-          });
+      steps.execute(() -> {
+        if (!hasBegunLeaving()) {
+          learn(next);
+        }
+      });
     }
 
     @Override

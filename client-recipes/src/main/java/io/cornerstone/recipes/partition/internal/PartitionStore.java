@@ -52,14 +52,13 @@ record PartitionStore(
         .when(areEmpty(keys.ownersWithOtherCount(count)))
         .then(
             partitions.stream()
-                .map(
-                    partition -> {
-                      Bytes key = keys.ownerKey(count, partition);
-                      Op checkpoint = Op.get(keys.checkpointKey(count, partition));
-                      return Op.when(Compare.missing(key))
-                          .then(checkpoint, Op.put(key, value, leased))
-                          .otherwise(checkpoint, Op.get(key));
-                    })
+                .map(partition -> {
+                  Bytes key = keys.ownerKey(count, partition);
+                  Op checkpoint = Op.get(keys.checkpointKey(count, partition));
+                  return Op.when(Compare.missing(key))
+                      .then(checkpoint, Op.put(key, value, leased))
+                      .otherwise(checkpoint, Op.get(key));
+                })
                 .toList())
         .then(Op.when().when(hasOnlyOwnCheckpoints()));
   }
@@ -68,15 +67,14 @@ record PartitionStore(
   List<Claimed> claimed(Member member, List<Integer> partitions, TxnResult result) {
     boolean hasOtherCheckpoints = !result.nested(partitions.size()).succeeded();
     return IntStream.range(0, partitions.size())
-        .mapToObj(
-            index -> {
-              TxnResult one = result.nested(index);
-              Owner owner =
-                  one.succeeded()
-                      ? new Owner(count, partitions.get(index), member.lease(), result.revision())
-                      : one.get(1).first().flatMap(keys::owner).orElseThrow();
-              return new Claimed(owner, one.get(0).first(), hasOtherCheckpoints);
-            })
+        .mapToObj(index -> {
+          TxnResult one = result.nested(index);
+          Owner owner =
+              one.succeeded()
+                  ? new Owner(count, partitions.get(index), member.lease(), result.revision())
+                  : one.get(1).first().flatMap(keys::owner).orElseThrow();
+          return new Claimed(owner, one.get(0).first(), hasOtherCheckpoints);
+        })
         .toList();
   }
 

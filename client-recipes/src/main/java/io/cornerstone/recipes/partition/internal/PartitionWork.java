@@ -105,14 +105,13 @@ public final class PartitionWork {
     var unused =
         partition
             .stopped()
-            .thenRun(
-                () -> {
-                  runs.timer.close();
-                  runs.closing.close();
-                  if (partition.isReleasedByUser()) {
-                    pausesAfterRelease.put(partition.partition(), runs.pauses);
-                  }
-                });
+            .thenRun(() -> {
+              runs.timer.close();
+              runs.closing.close();
+              if (partition.isReleasedByUser()) {
+                pausesAfterRelease.put(partition.partition(), runs.pauses);
+              }
+            });
     if (before == null) {
       runs.next();
     } else {
@@ -144,22 +143,19 @@ public final class PartitionWork {
       attempts++;
       var unused =
           run.apply(this)
-              .thenAccept(
-                  end -> {
-                    boolean hasFailed = end instanceof WorkEnd.Failed;
-                    if (!hasFailed || environment.nanos() - startNanos > PAUSE_MAX.toNanos()) {
-                      pauses.reset();
-                    }
-                    Duration pause = pauses.next();
-                    log(end, pause);
-                    if (end instanceof WorkEnd.Failed failed) {
-                      report(
-                          failed.failure(),
-                          Duration.ofNanos(environment.nanos() - startNanos),
-                          pause);
-                    }
-                    pause(pause);
-                  });
+              .thenAccept(end -> {
+                boolean hasFailed = end instanceof WorkEnd.Failed;
+                if (!hasFailed || environment.nanos() - startNanos > PAUSE_MAX.toNanos()) {
+                  pauses.reset();
+                }
+                Duration pause = pauses.next();
+                log(end, pause);
+                if (end instanceof WorkEnd.Failed failed) {
+                  report(
+                      failed.failure(), Duration.ofNanos(environment.nanos() - startNanos), pause);
+                }
+                pause(pause);
+              });
     }
 
     /**

@@ -64,15 +64,14 @@ public final class SharedAcks {
             .txn()
             .then(batch.stream().map(Part::txn).toList())
             .commit()
-            .whenComplete(
-                (answer, failure) -> {
-                  send(requestEnded());
-                  if (failure == null) {
-                    answered(batch, answer);
-                  } else {
-                    batch.forEach(part -> sendAlone(part, Failures.unwrap(failure)));
-                  }
-                });
+            .whenComplete((answer, failure) -> {
+              send(requestEnded());
+              if (failure == null) {
+                answered(batch, answer);
+              } else {
+                batch.forEach(part -> sendAlone(part, Failures.unwrap(failure)));
+              }
+            });
   }
 
   private static void answered(List<Part> batch, TxnResult answer) {

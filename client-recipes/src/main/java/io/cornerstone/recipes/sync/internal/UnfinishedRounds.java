@@ -38,13 +38,12 @@ public final class UnfinishedRounds {
     CompletableFuture<Void> gone = Stragglers.ofEarlierRound(context.client(), name, markedAt);
     Registration closing = context.lifecycle().cancelOnClose(gone);
     var unused =
-        gone.whenComplete(
-            (done, failure) -> {
-              closing.close();
-              if (failure == null) {
-                marks.remove(name, markedAt);
-              }
-            });
+        gone.whenComplete((done, failure) -> {
+          closing.close();
+          if (failure == null) {
+            marks.remove(name, markedAt);
+          }
+        });
   }
 
   public boolean contains(String name) {

@@ -127,21 +127,20 @@ final class ClaimedTimer {
             .otherwise(new Op.Nested(hold.compares(), List.of(Op.get(state)), List.of()));
     return hold.commitEnd(txn)
         .thenCompose(Outcome::toFuture)
-        .handle(
-            (answer, failure) -> {
-              if (failure != null) {
-                return giveUp(Failures.unwrap(failure));
-              } else if (answer.succeeded()) {
-                if (takesOutcome(stored)) {
-                  applied.run();
-                }
-                return hold.forget();
-              } else if (!answer.nested(0).succeeded()) {
-                return hold.release(); // The item is lost, and this reports that its process lives.
-              }
-              Optional<Bytes> changed = answer.nested(0).get(0).first().map(KeyValue::value);
-              return settle(new Stored(changed), outcome, applied);
-            })
+        .handle((answer, failure) -> {
+          if (failure != null) {
+            return giveUp(Failures.unwrap(failure));
+          } else if (answer.succeeded()) {
+            if (takesOutcome(stored)) {
+              applied.run();
+            }
+            return hold.forget();
+          } else if (!answer.nested(0).succeeded()) {
+            return hold.release(); // The item is lost, and this reports that its process lives.
+          }
+          Optional<Bytes> changed = answer.nested(0).get(0).first().map(KeyValue::value);
+          return settle(new Stored(changed), outcome, applied);
+        })
         .thenCompose(ended -> ended);
   }
 

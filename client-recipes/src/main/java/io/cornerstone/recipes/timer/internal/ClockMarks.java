@@ -92,15 +92,13 @@ final class ClockMarks implements RangeFollower.Listener, Registration {
    * due time or a back-off that it has computed from its clock.
    */
   void note(Instant now) {
-    owner.execute(
-        () -> {
-          boolean isMarked =
-              marks.stream()
-                  .anyMatch(mark -> isOwn(mark) && !DueTimes.isFarAhead(now, mark.time()));
-          if (!isWriting && !isMarked) {
-            sessions.current().ifPresent(session -> write(session, now));
-          }
-        });
+    owner.execute(() -> {
+      boolean isMarked =
+          marks.stream().anyMatch(mark -> isOwn(mark) && !DueTimes.isFarAhead(now, mark.time()));
+      if (!isWriting && !isMarked) {
+        sessions.current().ifPresent(session -> write(session, now));
+      }
+    });
   }
 
   private void write(Session session, Instant now) {
@@ -135,12 +133,11 @@ final class ClockMarks implements RangeFollower.Listener, Registration {
       Fields.decodeVersioned(stored.value(), fields -> fields.time("time"))
           .ifPresent(time -> found.add(new Mark(stored, time, isLive)));
     }
-    owner.execute(
-        () -> {
-          marks = found;
-          warned.retainAll(found.stream().map(mark -> mark.stored().key()).toList());
-          review();
-        });
+    owner.execute(() -> {
+      marks = found;
+      warned.retainAll(found.stream().map(mark -> mark.stored().key()).toList());
+      review();
+    });
   }
 
   @Override

@@ -129,21 +129,19 @@ public record TimerStore(Client client, TimerKeys keys) {
       return ParkingFuture.failedFuture(new CancellationException());
     }
     return list("", afterKey, PAGE_MAX)
-        .thenCompose(
-            page -> {
-              CompletableFuture<Void> written =
-                  ParkingFuture.allOf(
-                      page.stream()
-                          .filter(timer -> !rewind.apply(timer.state()).equals(timer.state()))
-                          .map(timer -> update(timer.key(), rewind))
-                          .toArray(CompletableFuture<?>[]::new));
-              return written.thenCompose(
-                  done ->
-                      page.size() < PAGE_MAX
-                          ? written
-                          : rewindAfter(page.get(PAGE_MAX - 1).key(), rewind, isStopped)
-                              .thenAccept(rest -> {}));
-            });
+        .thenCompose(page -> {
+          CompletableFuture<Void> written =
+              ParkingFuture.allOf(
+                  page.stream()
+                      .filter(timer -> !rewind.apply(timer.state()).equals(timer.state()))
+                      .map(timer -> update(timer.key(), rewind))
+                      .toArray(CompletableFuture<?>[]::new));
+          return written.thenCompose(done ->
+              page.size() < PAGE_MAX
+                  ? written
+                  : rewindAfter(page.get(PAGE_MAX - 1).key(), rewind, isStopped)
+                      .thenAccept(rest -> {}));
+        });
   }
 
   /** Removes a timer. Completes with the state before the change. */
@@ -221,18 +219,17 @@ public record TimerStore(Client client, TimerKeys keys) {
         .txn()
         .then(ranges.map(range -> Op.get(range, GetOptions.DEFAULT.withCountOnly())).toList())
         .commit()
-        .thenApply(
-            found -> {
-              long ready = found.get(0).count(); // It includes the taken timers.
-              long taken = found.get(1).count();
-              long due = found.get(2).count();
-              return new TimerCounts(
-                  Math.max(0, ready - taken) + due,
-                  taken,
-                  found.get(3).count() - due,
-                  found.get(4).count(),
-                  found.get(5).count());
-            });
+        .thenApply(found -> {
+          long ready = found.get(0).count(); // It includes the taken timers.
+          long taken = found.get(1).count();
+          long due = found.get(2).count();
+          return new TimerCounts(
+              Math.max(0, ready - taken) + due,
+              taken,
+              found.get(3).count() - due,
+              found.get(4).count(),
+              found.get(5).count());
+        });
   }
 
   private CompletableFuture<TimerState> update(String key, UnaryOperator<TimerState> change) {
@@ -243,22 +240,20 @@ public record TimerStore(Client client, TimerKeys keys) {
     return client
         .kv()
         .get(keys.state(TimerKeys.requireKey(key)))
-        .thenApply(
-            found ->
-                found
-                    .first()
-                    .map(kv -> new Entry(key, decode(key, kv)))
-                    .filter(entry -> entry.state().isSet()));
+        .thenApply(found ->
+            found
+                .first()
+                .map(kv -> new Entry(key, decode(key, kv)))
+                .filter(entry -> entry.state().isSet()));
   }
 
   static TimerState decode(String key, KeyValue stored) {
     return TimerState.decode(stored.value())
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    Printable.of(
-                        "the timer %s was written by a later release, or %s is foreign data"
-                            .formatted(key, stored.key().utf8()))));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                Printable.of(
+                    "the timer %s was written by a later release, or %s is foreign data"
+                        .formatted(key, stored.key().utf8()))));
   }
 
   /** Reads a page of the timers whose keys have a prefix, in the order of their keys. */
@@ -280,17 +275,13 @@ public record TimerStore(Client client, TimerKeys keys) {
         .then(
             marks.stream().map(kv -> Op.get(keys.state(kv.key().substring(start).utf8()))).toList())
         .commit()
-        .thenApply(
-            read ->
-                IntStream.range(0, marks.size())
-                    .mapToObj(i -> read.get(i).first())
-                    .flatMap(Optional::stream)
-                    .filter(
-                        kv ->
-                            TimerState.decode(kv.value())
-                                .flatMap(TimerState::deadLetter)
-                                .isPresent())
-                    .toList());
+        .thenApply(read ->
+            IntStream.range(0, marks.size())
+                .mapToObj(i -> read.get(i).first())
+                .flatMap(Optional::stream)
+                .filter(
+                    kv -> TimerState.decode(kv.value()).flatMap(TimerState::deadLetter).isPresent())
+                .toList());
   }
 
   /**
@@ -319,17 +310,15 @@ public record TimerStore(Client client, TimerKeys keys) {
       return client
           .kv()
           .get(KeyRange.between(from, range.rangeEnd()), GetOptions.DEFAULT.withLimit(count))
-          .thenCompose(
-              found ->
-                  toStates
-                      .apply(found.kvs())
-                      .thenAccept(states -> states.forEach(this::add))
-                      .thenCompose(
-                          added ->
-                              after(
-                                  found.more()
-                                      ? found.kvs().get(found.kvs().size() - 1).key()
-                                      : range.rangeEnd())));
+          .thenCompose(found ->
+              toStates
+                  .apply(found.kvs())
+                  .thenAccept(states -> states.forEach(this::add))
+                  .thenCompose(added ->
+                      after(
+                          found.more()
+                              ? found.kvs().get(found.kvs().size() - 1).key()
+                              : range.rangeEnd())));
     }
 
     private void add(KeyValue stored) {

@@ -132,12 +132,11 @@ final class TimerUpdate {
     var unused =
         Retry.outcome(client, txn::commit, failure -> result.isDone() || deadline.leftNanos() == 0)
             .thenAccept(outcome -> ended(outcome, next))
-            .whenComplete(
-                (done, thrown) -> {
-                  if (thrown != null) {
-                    result.completeExceptionally(Failures.unwrap(thrown));
-                  }
-                });
+            .whenComplete((done, thrown) -> {
+              if (thrown != null) {
+                result.completeExceptionally(Failures.unwrap(thrown));
+              }
+            });
   }
 
   private void ended(Outcome<TxnResult> outcome, Consumer<Outcome.Answered<TxnResult>> next) {

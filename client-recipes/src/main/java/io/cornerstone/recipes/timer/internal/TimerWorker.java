@@ -183,10 +183,9 @@ public final class TimerWorker {
       try {
         var unused = ScheduleText.parse(claimed.schedule());
       } catch (IllegalArgumentException unknown) {
-        return timer.settle(
-            state -> {
-              throw unknown;
-            });
+        return timer.settle(state -> {
+          throw unknown;
+        });
       }
       if (ScheduleText.onlyTime(claimed.schedule()).isEmpty()) {
         clocks.note(claimedAt);
@@ -248,9 +247,8 @@ public final class TimerWorker {
       }
       end.fault()
           .map(Failures::describe)
-          .ifPresent(
-              thrown ->
-                  LOG.info("a timer has thrown during the shutdown, and is repeated: {}", thrown));
+          .ifPresent(thrown ->
+              LOG.info("a timer has thrown during the shutdown, and is repeated: {}", thrown));
       return item().undo();
     }
 

@@ -171,15 +171,14 @@ class PredecessorsIT {
   private static GetResult withoutLeases(GetResult page) {
     List<KeyValue> keys =
         page.kvs().stream()
-            .map(
-                kv ->
-                    new KeyValue(
-                        kv.key(),
-                        kv.value(),
-                        kv.createRevision(),
-                        kv.modRevision(),
-                        kv.version(),
-                        LeaseId.NONE))
+            .map(kv ->
+                new KeyValue(
+                    kv.key(),
+                    kv.value(),
+                    kv.createRevision(),
+                    kv.modRevision(),
+                    kv.version(),
+                    LeaseId.NONE))
             .toList();
     return new GetResult(page.header(), keys, page.more(), page.count());
   }

@@ -50,11 +50,10 @@ class BlockingTest {
   @EnumSource
   void resultThatHasArrivedReachesTheCaller(Wait wait) throws Exception {
     Client client =
-        whoseWaitsThrow(
-            () -> {
-              request.complete("hold");
-              return new StackOverflowError();
-            });
+        whoseWaitsThrow(() -> {
+          request.complete("hold");
+          return new StackOverflowError();
+        });
     assertThat(wait.on(client, request)).isEqualTo("hold");
   }
 

@@ -69,9 +69,8 @@ class PersistentSortedMapTest {
             () -> values.remove("a"),
             () -> values.sort(null),
             values::clear);
-    changes.forEach(
-        change ->
-            assertThatThrownBy(change::run).isInstanceOf(UnsupportedOperationException.class));
+    changes.forEach(change ->
+        assertThatThrownBy(change::run).isInstanceOf(UnsupportedOperationException.class));
     assertThatThrownBy(() -> values.get(1)).isInstanceOf(IndexOutOfBoundsException.class);
   }
 

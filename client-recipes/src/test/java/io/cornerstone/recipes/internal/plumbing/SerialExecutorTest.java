@@ -24,35 +24,31 @@ class SerialExecutorTest {
   @Test
   void aStepThatAStepSubmitsRunsAfterIt() {
     SerialExecutor owner = new SerialExecutor(Environment.around(Runnable::run));
-    owner.execute(
-        () -> {
-          owner.execute(() -> seen.add("second"));
-          seen.add("first");
-        });
+    owner.execute(() -> {
+      owner.execute(() -> seen.add("second"));
+      seen.add("first");
+    });
     assertThat(seen).containsExactly("first", "second");
   }
 
   @Test
   void stepsGoOnAfterAnError() {
     SerialExecutor owner = new SerialExecutor(Environment.around(Runnable::run));
-    owner.execute(
-        () -> {
-          owner.execute(() -> seen.add("next"));
-          throw new AssertionError("planted");
-        });
+    owner.execute(() -> {
+      owner.execute(() -> seen.add("next"));
+      throw new AssertionError("planted");
+    });
     assertThat(seen).containsExactly("next");
   }
 
   @Test
   void aDeliveryDoesNotOccupyTheOwnerEvenOnADirectExecutor() {
     SerialExecutor owner = new SerialExecutor(Environment.around(Runnable::run));
-    owner.execute(
-        () ->
-            owner.deliver(
-                () -> {
-                  owner.execute(() -> seen.add("step"));
-                  seen.add("end of the delivery");
-                }));
+    owner.execute(() ->
+        owner.deliver(() -> {
+          owner.execute(() -> seen.add("step"));
+          seen.add("end of the delivery");
+        }));
     assertThat(seen).containsExactly("step", "end of the delivery");
   }
 

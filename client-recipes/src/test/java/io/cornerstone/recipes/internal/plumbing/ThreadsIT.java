@@ -39,14 +39,13 @@ class ThreadsIT {
   void aWorkerIsNotIdleUntilItHasSeenItsInterrupt() throws Exception {
     AtomicBoolean isPending = new AtomicBoolean();
     ExecutorService pool =
-        Executors.newSingleThreadExecutor(
-            task ->
-                new Thread(task) {
-                  @Override
-                  public boolean isInterrupted() {
-                    return isPending.get();
-                  }
-                });
+        Executors.newSingleThreadExecutor(task ->
+            new Thread(task) {
+              @Override
+              public boolean isInterrupted() {
+                return isPending.get();
+              }
+            });
     try {
       Thread worker = pool.submit(Thread::currentThread).get();
       Eventually.holds(() -> Threads.isIdleInPool(worker));

@@ -102,159 +102,147 @@ class CompactorSimulationTest {
 
   @Test
   void oneOfThreeInstancesCompactsAndAnIdleStoreComesToRest() {
-    run(
-        store -> {
-          for (int i = 0; i < 3; i++) {
-            var unused = Coordinator.of(store.tap.client(), OPTIONS);
-          }
-          store.checkKeepsTheSpanAndNoMore();
-          long revision = store.revision();
-          store.world.advance(SPAN.multipliedBy(5));
-          assertThat(store.revision()).isEqualTo(revision);
-          assertThat(store.compactions()).isOne();
-          assertThat(log.lines("WARN")).isEmpty();
-        });
+    run(store -> {
+      for (int i = 0; i < 3; i++) {
+        var unused = Coordinator.of(store.tap.client(), OPTIONS);
+      }
+      store.checkKeepsTheSpanAndNoMore();
+      long revision = store.revision();
+      store.world.advance(SPAN.multipliedBy(5));
+      assertThat(store.revision()).isEqualTo(revision);
+      assertThat(store.compactions()).isOne();
+      assertThat(log.lines("WARN")).isEmpty();
+    });
   }
 
   @Test
   void itIsOffByDefaultAndEndsWithTheCoordinator() {
-    run(
-        store -> {
-          var unused = Coordinator.of(store.tap.client());
-          Coordinator.of(store.tap.client(), OPTIONS).close();
-          long old = store.write();
-          store.world.advance(SPAN.multipliedBy(3));
-          assertThat(store.has(old)).isTrue();
-        });
+    run(store -> {
+      var unused = Coordinator.of(store.tap.client());
+      Coordinator.of(store.tap.client(), OPTIONS).close();
+      long old = store.write();
+      store.world.advance(SPAN.multipliedBy(3));
+      assertThat(store.has(old)).isTrue();
+    });
   }
 
   @Test
   void aJumpOfTheClockChangesNothing() {
-    run(
-        store -> {
-          SimulatedProcess process = store.world.process("app");
-          var unused = Coordinator.of(process.connect(store.cluster), OPTIONS);
-          for (int days : new int[] {1, -2}) {
-            var unusedToo =
-                process
-                    .executor()
-                    .schedule(() -> process.jumpClock(Duration.ofDays(days)), 7, TimeUnit.SECONDS);
-            store.checkKeepsTheSpanAndNoMore();
-          }
-        });
+    run(store -> {
+      SimulatedProcess process = store.world.process("app");
+      var unused = Coordinator.of(process.connect(store.cluster), OPTIONS);
+      for (int days : new int[] {1, -2}) {
+        var unusedToo =
+            process
+                .executor()
+                .schedule(() -> process.jumpClock(Duration.ofDays(days)), 7, TimeUnit.SECONDS);
+        store.checkKeepsTheSpanAndNoMore();
+      }
+    });
   }
 
   @Test
   void instancesThatLiveShorterThanTheSpanAddUp() {
-    run(
-        store -> {
-          long old = store.write();
-          for (int i = 0; i < 5; i++) {
-            try (Coordinator unused = Coordinator.of(store.tap.client(), OPTIONS)) {
-              store.world.advance(SPAN.dividedBy(3));
-            }
-          }
-          assertThat(store.has(old)).isFalse();
-        });
+    run(store -> {
+      long old = store.write();
+      for (int i = 0; i < 5; i++) {
+        try (Coordinator unused = Coordinator.of(store.tap.client(), OPTIONS)) {
+          store.world.advance(SPAN.dividedBy(3));
+        }
+      }
+      assertThat(store.has(old)).isFalse();
+    });
   }
 
   @Test
   void anotherCompactorLeavesNothingToDo() {
-    run(
-        store -> {
-          var unused = Coordinator.of(store.tap.client(), OPTIONS);
-          for (int i = 0; i < 30; i++) {
-            store.world.await(store.client.kv().compact(store.write()));
-            store.world.advance(ROUND);
-          }
-          assertThat(store.compactions()).isZero();
-          assertThat(log.lines("WARN")).isEmpty();
-          assertThat(store.world.await(store.client.kv().get(KEY)).kvs().get(0).value().size())
-              .isLessThan(200);
-        });
+    run(store -> {
+      var unused = Coordinator.of(store.tap.client(), OPTIONS);
+      for (int i = 0; i < 30; i++) {
+        store.world.await(store.client.kv().compact(store.write()));
+        store.world.advance(ROUND);
+      }
+      assertThat(store.compactions()).isZero();
+      assertThat(log.lines("WARN")).isEmpty();
+      assertThat(store.world.await(store.client.kv().get(KEY)).kvs().get(0).value().size())
+          .isLessThan(200);
+    });
   }
 
   @Test
   void failedCallsAreRepeatedAndWarnedOfOnce() {
-    run(
-        store -> {
-          EtcdException lost = new IndeterminateException(StatusCode.UNAVAILABLE, null, "lost");
-          store.tap.failNext("compact", lost);
-          for (int i = 0; i < 4; i++) {
-            store.tap.failNext(
-                "compact", new EtcdException(StatusCode.PERMISSION_DENIED, null, "refused"));
-          }
-          store.tap.loseNextAnswer("compact", lost);
-          var unused = Coordinator.of(store.tap.client(), OPTIONS);
-          long old = store.write();
-          store.world.advance(SPAN.multipliedBy(3));
-          assertThat(store.has(old)).isFalse();
-          assertThat(store.compactions()).isEqualTo(6);
-          assertThat(log.lines("WARN")).singleElement().asString().contains("role root");
-        });
+    run(store -> {
+      EtcdException lost = new IndeterminateException(StatusCode.UNAVAILABLE, null, "lost");
+      store.tap.failNext("compact", lost);
+      for (int i = 0; i < 4; i++) {
+        store.tap.failNext(
+            "compact", new EtcdException(StatusCode.PERMISSION_DENIED, null, "refused"));
+      }
+      store.tap.loseNextAnswer("compact", lost);
+      var unused = Coordinator.of(store.tap.client(), OPTIONS);
+      long old = store.write();
+      store.world.advance(SPAN.multipliedBy(3));
+      assertThat(store.has(old)).isFalse();
+      assertThat(store.compactions()).isEqualTo(6);
+      assertThat(log.lines("WARN")).singleElement().asString().contains("role root");
+    });
   }
 
   @Test
   void aFullStoreIsCompactedToo() {
-    run(
-        store -> {
-          for (int i = 0; i < 100; i++) {
-            store.tap.failNext(
-                "commit",
-                new EtcdException(StatusCode.RESOURCE_EXHAUSTED, EtcdError.NO_SPACE, "full"));
-          }
-          var unused = Coordinator.of(store.tap.client(), OPTIONS);
-          store.checkKeepsTheSpanAndNoMore();
-          assertThat(log.lines("WARN")).singleElement().asString().contains("defrag", "disarm");
-        });
+    run(store -> {
+      for (int i = 0; i < 100; i++) {
+        store.tap.failNext(
+            "commit", new EtcdException(StatusCode.RESOURCE_EXHAUSTED, EtcdError.NO_SPACE, "full"));
+      }
+      var unused = Coordinator.of(store.tap.client(), OPTIONS);
+      store.checkKeepsTheSpanAndNoMore();
+      assertThat(log.lines("WARN")).singleElement().asString().contains("defrag", "disarm");
+    });
   }
 
   @Test
   void theAgesOfVersion1AreReadAndWritten() {
-    run(
-        store -> {
-          long old = store.write();
-          String head = "version=1\ncluster=" + store.clusterId() + "\n";
-          long stored = store.putAges(head + "ages=%d:19000 0:0\n\n".formatted(old + 1));
-          var unused = Coordinator.of(store.tap.client(), OPTIONS);
-          store.world.advance(ROUND.plusSeconds(1));
-          assertThat(store.has(old)).isFalse();
-          assertThat(store.world.await(store.client.kv().get(KEY)).kvs().get(0).value().utf8())
-              .matches(head + "ages=%d:21\\d{3} %d:2\\d{3}\n\n".formatted(old + 1, stored));
-        });
+    run(store -> {
+      long old = store.write();
+      String head = "version=1\ncluster=" + store.clusterId() + "\n";
+      long stored = store.putAges(head + "ages=%d:19000 0:0\n\n".formatted(old + 1));
+      var unused = Coordinator.of(store.tap.client(), OPTIONS);
+      store.world.advance(ROUND.plusSeconds(1));
+      assertThat(store.has(old)).isFalse();
+      assertThat(store.world.await(store.client.kv().get(KEY)).kvs().get(0).value().utf8())
+          .matches(head + "ages=%d:21\\d{3} %d:2\\d{3}\n\n".formatted(old + 1, stored));
+    });
   }
 
   @Test
   void theFixtureOfVersion1IsRead() throws IOException {
     String text = Resources.toString(getClass().getResource("ages-v1.txt"), UTF_8);
-    run(
-        store -> {
-          for (int i = 0; i < 20; i++) { // The key must be newer than its samples.
-            var unused = store.putAges(text);
-          }
-          KeyValue stored = store.world.await(store.client.kv().get(KEY)).kvs().get(0);
-          assertThat(RevisionAges.decode(stored, 8_542_449_417_274_739_665L).samples())
-              .containsExactly(
-                  new RevisionAges.Sample(12, 10_012), new RevisionAges.Sample(16, 4_005));
-        });
+    run(store -> {
+      for (int i = 0; i < 20; i++) { // The key must be newer than its samples.
+        var unused = store.putAges(text);
+      }
+      KeyValue stored = store.world.await(store.client.kv().get(KEY)).kvs().get(0);
+      assertThat(RevisionAges.decode(stored, 8_542_449_417_274_739_665L).samples())
+          .containsExactly(new RevisionAges.Sample(12, 10_012), new RevisionAges.Sample(16, 4_005));
+    });
   }
 
   /** Clusters that were made with the same flags have the same id. */
   @ParameterizedTest
   @CsvSource({"0, 5", "1, 1"})
   void agesThatWereCopiedFromAnotherClusterAreIgnored(long idDifference, long revisionsAhead) {
-    run(
-        store -> {
-          long old = store.write();
-          store.putAges(
-              "version=1\ncluster=%d\nages=%d:19000\n\n"
-                  .formatted(store.clusterId() + idDifference, old + revisionsAhead));
-          var unused = Coordinator.of(store.tap.client(), OPTIONS);
-          store.write();
-          store.write();
-          store.world.advance(SPAN.dividedBy(2));
-          assertThat(store.has(old)).isTrue();
-          store.checkKeepsTheSpanAndNoMore();
-        });
+    run(store -> {
+      long old = store.write();
+      store.putAges(
+          "version=1\ncluster=%d\nages=%d:19000\n\n"
+              .formatted(store.clusterId() + idDifference, old + revisionsAhead));
+      var unused = Coordinator.of(store.tap.client(), OPTIONS);
+      store.write();
+      store.write();
+      store.world.advance(SPAN.dividedBy(2));
+      assertThat(store.has(old)).isTrue();
+      store.checkKeepsTheSpanAndNoMore();
+    });
   }
 }

@@ -21,53 +21,49 @@ class KeyWatchTest {
 
   @Test
   void needsNoReadIfNothingHasHappenedSince() {
-    simulate(
-        run -> {
-          run.watch();
-          assertThat(run.tapped.calls).isEmpty();
+    simulate(run -> {
+      run.watch();
+      assertThat(run.tapped.calls).isEmpty();
 
-          run.world.await(run.client.kv().delete(KEY));
-          assertThat(run.reports()).containsExactly("deleted");
-        });
+      run.world.await(run.client.kv().delete(KEY));
+      assertThat(run.reports()).containsExactly("deleted");
+    });
   }
 
   @Test
   void readsOnceAndWaitsOnIfOnlyOtherKeysHaveChanged() {
-    simulate(
-        run -> {
-          run.world.await(run.client.kv().put("other", ""));
-          run.watch();
-          assertThat(run.reports()).isEmpty();
-          assertThat(run.tapped.calls).containsExactly("get");
+    simulate(run -> {
+      run.world.await(run.client.kv().put("other", ""));
+      run.watch();
+      assertThat(run.reports()).isEmpty();
+      assertThat(run.tapped.calls).containsExactly("get");
 
-          run.world.await(run.client.kv().put("key", "second"));
-          run.world.await(run.client.kv().put("key", "third"));
-          assertThat(run.reports()).containsExactly("changed");
-        });
+      run.world.await(run.client.kv().put("key", "second"));
+      run.world.await(run.client.kv().put("key", "third"));
+      assertThat(run.reports()).containsExactly("changed");
+    });
   }
 
   @Test
   void findsAnEarlierDeletionByItsReadAndNotByAnEventFromThePast() {
-    simulate(
-        run -> {
-          run.world.await(run.client.kv().delete(KEY));
-          var gate = run.tapped.holdNext("get");
-          run.watch();
-          assertThat(run.reports()).isEmpty();
+    simulate(run -> {
+      run.world.await(run.client.kv().delete(KEY));
+      var gate = run.tapped.holdNext("get");
+      run.watch();
+      assertThat(run.reports()).isEmpty();
 
-          gate.complete(null);
-          assertThat(run.reports()).containsExactly("changed");
-        });
+      gate.complete(null);
+      assertThat(run.reports()).containsExactly("changed");
+    });
   }
 
   @Test
   void findsAnEarlierWrite() {
-    simulate(
-        run -> {
-          run.world.await(run.client.kv().put("key", "second"));
-          run.watch();
-          assertThat(run.reports()).containsExactly("changed");
-        });
+    simulate(run -> {
+      run.world.await(run.client.kv().put("key", "second"));
+      run.watch();
+      assertThat(run.reports()).containsExactly("changed");
+    });
   }
 
   private static void simulate(Consumer<Run> scenario) {

@@ -106,12 +106,11 @@ final class KvReplay {
       show(range.key(), found.get(range.key()));
       return;
     }
-    keys.forEach(
-        (key, slot) -> {
-          if (range.contains(key) && (last == null || key.compareTo(last) <= 0)) {
-            show(key, found.remove(key));
-          }
-        });
+    keys.forEach((key, slot) -> {
+      if (range.contains(key) && (last == null || key.compareTo(last) <= 0)) {
+        show(key, found.remove(key));
+      }
+    });
     found.forEach(this::show);
   }
 
@@ -210,12 +209,11 @@ final class KvReplay {
       set(range.key(), slot.shown(null, revision));
     }
     if (done.deleted() > 0) {
-      keys.forEach(
-          (key, slot) -> {
-            if (range.contains(key)) {
-              set(key, slot.shown(null, revision));
-            }
-          });
+      keys.forEach((key, slot) -> {
+        if (range.contains(key)) {
+          set(key, slot.shown(null, revision));
+        }
+      });
     }
   }
 

@@ -91,11 +91,10 @@ record RecordedWatch(Watch watch, WatchLog.Scope scope, ClientHistory history, S
                 : scope);
     return started(
         log,
-        watch.listen(
-            (WatchEvent event) -> {
-              log.received(event);
-              onEvent.accept(event);
-            }));
+        watch.listen((WatchEvent event) -> {
+          log.received(event);
+          onEvent.accept(event);
+        }));
   }
 
   @Override
@@ -108,12 +107,11 @@ record RecordedWatch(Watch watch, WatchLog.Scope scope, ClientHistory history, S
   private static Watcher started(WatchLog log, Watcher watcher) {
     watcher
         .created()
-        .whenComplete(
-            (revision, failure) -> {
-              if (failure == null) {
-                log.startAt(revision + 1);
-              }
-            });
+        .whenComplete((revision, failure) -> {
+          if (failure == null) {
+            log.startAt(revision + 1);
+          }
+        });
     watcher.ended().whenComplete((end, failure) -> log.close());
     return watcher;
   }

@@ -49,15 +49,14 @@ public final class BlockingThreads {
   }
 
   void start(ProcessThreads process, String name, Runnable code) {
-    process.execute(
-        () -> {
-          final Task task = new Task();
-          final Thread thread = new Thread(() -> run(task, code), name);
-          thread.setDaemon(true);
-          tasks.put(thread, task);
-          thread.start();
-          resume(thread, task);
-        });
+    process.execute(() -> {
+      final Task task = new Task();
+      final Thread thread = new Thread(() -> run(task, code), name);
+      thread.setDaemon(true);
+      tasks.put(thread, task);
+      thread.start();
+      resume(thread, task);
+    });
   }
 
   private void run(Task task, Runnable code) {

@@ -61,11 +61,10 @@ final class Connection {
   private void accept() {
     server = host.server();
     if (server != null) {
-      toClient(
-          () -> {
-            isOpen = true;
-            channel.connected();
-          });
+      toClient(() -> {
+        isOpen = true;
+        channel.connected();
+      });
     } else if (!host.isSilent()) {
       toClient(() -> broken("Connection refused"));
     }
@@ -132,24 +131,22 @@ final class Connection {
 
   /** Sends a frame to the member. If its process has ended meanwhile, its machine refuses it. */
   void toServer(Runnable frame) {
-    up.send(
-        () -> {
-          if (isServed()) {
-            frame.run();
-          } else if (!host.isSilent()) {
-            toClient(() -> broken("Connection reset by peer"));
-          }
-        });
+    up.send(() -> {
+      if (isServed()) {
+        frame.run();
+      } else if (!host.isSilent()) {
+        toClient(() -> broken("Connection reset by peer"));
+      }
+    });
   }
 
   /** Sends a frame to the client, which ignores it if it has closed the connection. */
   void toClient(Runnable frame) {
-    down.send(
-        () -> {
-          if (!isClosed && !client.hasEnded()) {
-            frame.run();
-          }
-        });
+    down.send(() -> {
+      if (!isClosed && !client.hasEnded()) {
+        frame.run();
+      }
+    });
   }
 
   /** Runs an action on the member's side soon, unless its process ends before. */
@@ -179,13 +176,12 @@ final class Connection {
 
   /** Tells the member that the client is gone. */
   private void end() {
-    up.send(
-        () -> {
-          network.forget(this);
-          if (isServed()) {
-            cancelServed();
-          }
-        });
+    up.send(() -> {
+      network.forget(this);
+      if (isServed()) {
+        cancelServed();
+      }
+    });
   }
 
   private void cancelServed() {

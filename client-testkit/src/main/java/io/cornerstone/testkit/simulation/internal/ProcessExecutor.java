@@ -61,16 +61,15 @@ public final class ProcessExecutor extends AbstractExecutorService
       throw new RejectedExecutionException("the executor is shut down");
     }
     requireNonNull(task, "task");
-    threads.execute(
-        () -> {
-          try {
-            if (!isStopped) {
-              task.run();
-            }
-          } finally {
-            finished();
-          }
-        });
+    threads.execute(() -> {
+      try {
+        if (!isStopped) {
+          task.run();
+        }
+      } finally {
+        finished();
+      }
+    });
     unfinished++;
   }
 

@@ -91,12 +91,11 @@ final class SimClientCall<Q, P> extends ClientCall<Q, P> {
   }
 
   private void send(Connection live, Consumer<SimServerCall<?, ?>> frame) {
-    live.toServer(
-        () -> {
-          if (served != null) {
-            frame.accept(served);
-          }
-        });
+    live.toServer(() -> {
+      if (served != null) {
+        frame.accept(served);
+      }
+    });
   }
 
   @Override

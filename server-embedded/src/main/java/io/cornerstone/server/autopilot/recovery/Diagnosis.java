@@ -103,18 +103,14 @@ public final class Diagnosis {
     final List<MemberInfo> voters = MemberInfo.voters(link.members());
     final List<MemberInfo> missing =
         voters.stream()
-            .filter(
-                voter ->
-                    heard.stream()
-                        .noneMatch(one -> one.id() == voter.id() && one.hasWorkingMember()))
+            .filter(voter ->
+                heard.stream().noneMatch(one -> one.id() == voter.id() && one.hasWorkingMember()))
             .toList();
     final Optional<Report> served = heard.stream().filter(Report::hasLeader).findFirst();
     final List<MemberInfo> failed =
         missing.stream()
-            .filter(
-                voter ->
-                    heard.stream()
-                        .anyMatch(one -> one.id() == voter.id() && one.state().isMember()))
+            .filter(voter ->
+                heard.stream().anyMatch(one -> one.id() == voter.id() && one.state().isMember()))
             .toList();
     final int working = voters.size() - missing.size();
     if (isStarting) {

@@ -168,11 +168,9 @@ public final class Recovery {
         .filter(other -> current.state().isMember() && other.hasLeader())
         .filter(other -> verdicts.isSameApplication(around.self(), other))
         .findFirst()
-        .map(
-            other ->
-                RecoveryResult.refusal(
-                    other.url()
-                        + " belongs to another cluster, which serves: stop that one first"));
+        .map(other ->
+            RecoveryResult.refusal(
+                other.url() + " belongs to another cluster, which serves: stop that one first"));
   }
 
   /**

@@ -116,12 +116,11 @@ public final class MembershipPlanner {
   public List<String> urlsToCall() {
     final List<String> urls = new ArrayList<>(roster.urlsOfMissingMembers());
     recruiter.candidate().ifPresent(standby -> urls.add(standby.url()));
-    trials.forEach(
-        (id, trial) -> {
-          if (trial.passedAt().isPresent()) {
-            contacts.fresh(id, roster.viewAt()).ifPresent(learner -> urls.add(learner.url()));
-          }
-        });
+    trials.forEach((id, trial) -> {
+      if (trial.passedAt().isPresent()) {
+        contacts.fresh(id, roster.viewAt()).ifPresent(learner -> urls.add(learner.url()));
+      }
+    });
     return urls;
   }
 

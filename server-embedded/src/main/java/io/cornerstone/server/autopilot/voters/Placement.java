@@ -97,12 +97,11 @@ public record Placement(List<Seat> seats) {
   private Placement withoutLargestGroup(BiPredicate<Location, Location> areTogether) {
     return seats.stream()
         .max(Comparator.comparingLong(seat -> votersBeside(seat.location(), areTogether)))
-        .map(
-            lost ->
-                new Placement(
-                    without(lost.id()).seats.stream()
-                        .filter(seat -> !areTogether.test(seat.location(), lost.location()))
-                        .toList()))
+        .map(lost ->
+            new Placement(
+                without(lost.id()).seats.stream()
+                    .filter(seat -> !areTogether.test(seat.location(), lost.location()))
+                    .toList()))
         .orElse(this);
   }
 

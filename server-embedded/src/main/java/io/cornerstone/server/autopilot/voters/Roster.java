@@ -217,11 +217,10 @@ public final class Roster {
         && voters().size() <= expected
         && now - contacts.changedAt() > timing.election()
         && voters().stream()
-            .allMatch(
-                voter ->
-                    isReliable(voter)
-                        ? contacts.ranAfterAll(voter.id())
-                        : silence(voter) > timing.dead() && !isHeld(voter));
+            .allMatch(voter ->
+                isReliable(voter)
+                    ? contacts.ranAfterAll(voter.id())
+                    : silence(voter) > timing.dead() && !isHeld(voter));
   }
 
   /**

@@ -111,12 +111,11 @@ record JoinPlan(
 
   private List<URI> others() {
     final List<URI> urls = new ArrayList<>();
-    members.forEach(
-        (other, peerUrls) -> {
-          if (!other.equals(name)) {
-            urls.addAll(peerUrls);
-          }
-        });
+    members.forEach((other, peerUrls) -> {
+      if (!other.equals(name)) {
+        urls.addAll(peerUrls);
+      }
+    });
     return urls;
   }
 

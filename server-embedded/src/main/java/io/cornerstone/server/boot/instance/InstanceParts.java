@@ -135,9 +135,8 @@ final class InstanceParts {
     bound.peerPort().alsoServe(servesClients ? setup.clients()::method : name -> null);
     final Optional<SnapshotFolder> snapshots =
         join.snapshotDir()
-            .map(
-                dir ->
-                    new SnapshotFolder(new FileDisk(), dir, clusterName, join.restoresSnapshot()));
+            .map(dir ->
+                new SnapshotFolder(new FileDisk(), dir, clusterName, join.restoresSnapshot()));
     final LentDisk disk = new LentDisk(setup.files().disk());
     opened.push(disk::close);
     final SecureRandom random = new SecureRandom();
@@ -153,9 +152,8 @@ final class InstanceParts {
     final SerialExecutor upkeep = scheduler.serial("upkeep-" + config.name());
     final Housekeeping housekeeping = new Housekeeping(loop()::member, new SystemClock(), upkeep);
     upkeep.execute(housekeeping::defragment);
-    snapshots.ifPresent(
-        folder ->
-            upkeep.execute(() -> housekeeping.writeSnapshots(folder, join.snapshotInterval())));
+    snapshots.ifPresent(folder ->
+        upkeep.execute(() -> housekeeping.writeSnapshots(folder, join.snapshotInterval())));
     log.info(
         "instance started: name={} peerUrl={} addresses={} voters={}",
         config.name(),
@@ -414,11 +412,8 @@ final class InstanceParts {
 
     @Override
     public Optional<Consumer<ServerServiceDefinition>> peerPort() {
-      return Optional.of(
-          service ->
-              bound
-                  .peerPort()
-                  .serve(Stream.concat(services.stream(), Stream.of(service)).toList()));
+      return Optional.of(service ->
+          bound.peerPort().serve(Stream.concat(services.stream(), Stream.of(service)).toList()));
     }
 
     @Override

@@ -326,11 +326,10 @@ final class InstancePlan {
   /** A secret turns {@code http} into {@code https}, so that it is the only setting needed. */
   private List<URI> encrypted(List<URI> urls) {
     return urls.stream()
-        .map(
-            url ->
-                hasSecret && url.getScheme().equals("http")
-                    ? at("https", url, Endpoints.port(url))
-                    : url)
+        .map(url ->
+            hasSecret && url.getScheme().equals("http")
+                ? at("https", url, Endpoints.port(url))
+                : url)
         .toList();
   }
 

@@ -208,14 +208,13 @@ public final class InstanceRun {
 
   /** Passes on leadership and vote, and stops. Idempotent. */
   public void close() {
-    end(
-        () -> {
-          try {
-            leave();
-          } finally {
-            parts.close();
-          }
-        });
+    end(() -> {
+      try {
+        leave();
+      } finally {
+        parts.close();
+      }
+    });
   }
 
   private void leave() {

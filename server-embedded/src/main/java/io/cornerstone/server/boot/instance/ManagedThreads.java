@@ -25,11 +25,10 @@ record ManagedThreads(Scheduler threads) implements Scheduler {
   /** As {@link #call}, without a result. */
   static void run(Runnable action) {
     var unused =
-        call(
-            () -> {
-              action.run();
-              return true;
-            });
+        call(() -> {
+          action.run();
+          return true;
+        });
   }
 
   @Override

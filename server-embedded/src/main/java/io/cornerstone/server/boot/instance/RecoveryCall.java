@@ -78,11 +78,10 @@ public final class RecoveryCall {
             ((ServerCallStreamObserver<ListValue>) answers)
                 .setOnCancelHandler(() -> request.cancel(false));
             var unused =
-                request.thenAccept(
-                    result -> {
-                      answers.onNext(encode(result));
-                      answers.onCompleted();
-                    });
+                request.thenAccept(result -> {
+                  answers.onNext(encode(result));
+                  answers.onCompleted();
+                });
           } else {
             answers.onError(
                 Status.FAILED_PRECONDITION

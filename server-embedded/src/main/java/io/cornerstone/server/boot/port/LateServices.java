@@ -42,11 +42,10 @@ public final class LateServices extends HandlerRegistry {
           .forEach(joined.computeIfAbsent(name, ServerServiceDefinition::builder)::addMethod);
     }
     final Map<String, Supplier<ServerServiceDefinition>> byName = new HashMap<>();
-    joined.forEach(
-        (name, parts) -> {
-          final ServerServiceDefinition service = parts.build();
-          byName.put(name, () -> service);
-        });
+    joined.forEach((name, parts) -> {
+      final ServerServiceDefinition service = parts.build();
+      byName.put(name, () -> service);
+    });
     serve(byName);
   }
 

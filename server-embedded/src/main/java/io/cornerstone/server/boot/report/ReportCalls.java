@@ -154,10 +154,9 @@ public final class ReportCalls {
     // A timeout has the same type, so only the text tells. An unknown text counts as silence.
     final boolean isPortRefused =
         Throwables.getCausalChain(failure).stream()
-            .anyMatch(
-                cause ->
-                    cause instanceof ConnectException
-                        && String.valueOf(cause.getMessage()).contains("refused"));
+            .anyMatch(cause ->
+                cause instanceof ConnectException
+                    && String.valueOf(cause.getMessage()).contains("refused"));
     return isPortRefused ? new Host.PortRefusedException(url) : failure;
   }
 

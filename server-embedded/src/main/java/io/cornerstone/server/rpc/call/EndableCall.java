@@ -40,13 +40,11 @@ public final class EndableCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
   @Override
   public void close(Status status, Metadata trailers) {
-    sending.execute(
-        () ->
-            runIfOpen(
-                () -> {
-                  hasEnded = true;
-                  super.close(status, trailers);
-                }));
+    sending.execute(() ->
+        runIfOpen(() -> {
+          hasEnded = true;
+          super.close(status, trailers);
+        }));
   }
 
   private void runIfOpen(Runnable action) {

@@ -65,13 +65,12 @@ public final class UnaryCall {
       return;
     }
     var unused =
-        future.whenComplete(
-            (result, failure) -> {
-              R response = responseOrFail(observer, statuses, toResponse, result, failure);
-              if (response != null) {
-                sender.send(observer, response);
-              }
-            });
+        future.whenComplete((result, failure) -> {
+          R response = responseOrFail(observer, statuses, toResponse, result, failure);
+          if (response != null) {
+            sender.send(observer, response);
+          }
+        });
   }
 
   /** Returns null if it has ended the call with an error. */

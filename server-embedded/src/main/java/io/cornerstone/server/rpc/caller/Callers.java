@@ -70,13 +70,12 @@ public final class Callers implements ServerInterceptor {
     Identity identity = caller.identity();
     Context call = Context.current();
     return cancelWithCall(operation.apply(identity))
-        .exceptionallyCompose(
-            failure -> {
-              Identity now = isOutdated(failure) ? caller.identity() : identity;
-              return now.equals(identity)
-                  ? CompletableFuture.failedFuture(failure)
-                  : in(call, () -> cancelWithCall(operation.apply(now)));
-            });
+        .exceptionallyCompose(failure -> {
+          Identity now = isOutdated(failure) ? caller.identity() : identity;
+          return now.equals(identity)
+              ? CompletableFuture.failedFuture(failure)
+              : in(call, () -> cancelWithCall(operation.apply(now)));
+        });
   }
 
   private static boolean isOutdated(Throwable failure) {
@@ -135,12 +134,9 @@ public final class Callers implements ServerInterceptor {
     var unused =
         member
             .read(true, () -> true)
-            .whenComplete(
-                (done, failure) ->
-                    context.run(
-                        () ->
-                            listener.begin(
-                                () -> startAfterWait(failure, caller, call, headers, next))));
+            .whenComplete((done, failure) ->
+                context.run(() ->
+                    listener.begin(() -> startAfterWait(failure, caller, call, headers, next))));
     return listener;
   }
 

@@ -26,25 +26,23 @@ final class DelayedListener<Q> extends ServerCall.Listener<Q> {
 
   /** Begins the call. */
   void begin(Supplier<ServerCall.Listener<Q>> start) {
-    turn.execute(
-        () -> {
-          ServerCall.Listener<Q> begun = start.get();
-          handler = begun;
-          early.forEach(event -> event.accept(begun));
-          early.clear();
-        });
+    turn.execute(() -> {
+      ServerCall.Listener<Q> begun = start.get();
+      handler = begun;
+      early.forEach(event -> event.accept(begun));
+      early.clear();
+    });
   }
 
   private void pass(Consumer<ServerCall.Listener<Q>> event) {
-    turn.execute(
-        () -> {
-          ServerCall.Listener<Q> begun = handler;
-          if (begun == null) {
-            early.add(event);
-          } else {
-            event.accept(begun);
-          }
-        });
+    turn.execute(() -> {
+      ServerCall.Listener<Q> begun = handler;
+      if (begun == null) {
+        early.add(event);
+      } else {
+        event.accept(begun);
+      }
+    });
   }
 
   @Override

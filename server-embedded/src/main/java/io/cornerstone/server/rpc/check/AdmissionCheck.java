@@ -70,11 +70,10 @@ public final class AdmissionCheck {
     final Context call = Context.current();
     return Callers.cancelWithCall(member.makeRoom(cost))
         .exceptionallyCompose(AdmissionCheck::notProposed)
-        .thenCompose(
-            isMakingRoom ->
-                hasRoom(cost)
-                    ? Callers.in(call, () -> admit(kind, request, cost))
-                    : refuse(isMakingRoom));
+        .thenCompose(isMakingRoom ->
+            hasRoom(cost)
+                ? Callers.in(call, () -> admit(kind, request, cost))
+                : refuse(isMakingRoom));
   }
 
   /**
@@ -98,14 +97,13 @@ public final class AdmissionCheck {
     if ((long) request.size() + ENVELOPE_BYTES > member.limits().requestBytesMax()) {
       throw new RefusedException(EtcdError.REQUEST_TOO_LARGE);
     }
-    return Callers.act(
-        caller -> {
-          member.access().checkLogin(caller);
-          final long growth = (cost - request.size()) / COST_PER_INDEX_BYTE;
-          return growth <= SMALL_GROWTH_BYTES
-              ? member.propose(kind, request, caller)
-              : whileGrowing(growth, () -> member.propose(kind, request, caller));
-        });
+    return Callers.act(caller -> {
+      member.access().checkLogin(caller);
+      final long growth = (cost - request.size()) / COST_PER_INDEX_BYTE;
+      return growth <= SMALL_GROWTH_BYTES
+          ? member.propose(kind, request, caller)
+          : whileGrowing(growth, () -> member.propose(kind, request, caller));
+    });
   }
 
   /**
@@ -158,11 +156,10 @@ public final class AdmissionCheck {
             .build();
     return member
         .propose(CommandKind.ALARM, request, Identity.SERVER)
-        .handle(
-            (outcome, failure) -> {
-              // Refuse the request even if raising the alarm failed; the next request tries again.
-              throw new RefusedException(EtcdError.NO_SPACE);
-            });
+        .handle((outcome, failure) -> {
+          // Refuse the request even if raising the alarm failed; the next request tries again.
+          throw new RefusedException(EtcdError.NO_SPACE);
+        });
   }
 
   /** Clients repeat the request after "too many requests", which is in vain during an alarm. */

@@ -72,11 +72,10 @@ public final class CallerKv {
 
   /** Executes a linearizable read. */
   CompletableFuture<RangeResult> range(RangeRequest request) {
-    return asCaller(
-        () -> {
-          KvValidation.check(request);
-          return Callers.act(identity -> member.range(request, identity));
-        });
+    return asCaller(() -> {
+      KvValidation.check(request);
+      return Callers.act(identity -> member.range(request, identity));
+    });
   }
 
   CompletableFuture<Outcome> txn(TxnRequest request) {

@@ -183,11 +183,10 @@ final class Candidacy {
 
   private CompletableFuture<Won> rewrite(Won won, RequestOp put) {
     return kv.ifCreatedAt(won.key(), won.createRevision(), put)
-        .thenApply(
-            written -> {
-              refuseUnless(CallerKv.response(written), keyIsGone);
-              return won;
-            });
+        .thenApply(written -> {
+          refuseUnless(CallerKv.response(written), keyIsGone);
+          return won;
+        });
   }
 
   private void entered(@Nullable Won won, @Nullable Throwable failure) {
@@ -196,13 +195,12 @@ final class Candidacy {
       return;
     }
     var unused =
-        result.whenComplete(
-            (done, reason) -> {
-              turn.execute(this::stopWatching);
-              if (reason != null) {
-                leave(won);
-              }
-            });
+        result.whenComplete((done, reason) -> {
+          turn.execute(this::stopWatching);
+          if (reason != null) {
+            leave(won);
+          }
+        });
     kv.onCallerGone(() -> fail(new RefusedException(EtcdError.CONTEXT_CANCELED)));
     if (won.wonRevision() == 0) {
       turn.execute(() -> await(won));
@@ -242,17 +240,16 @@ final class Candidacy {
     }
     var unused =
         kv.range(RangeRequest.newBuilder().setKey(won.key()).build())
-            .whenComplete(
-                (own, failure) -> {
-                  if (failure != null) {
-                    fail(failure);
-                  } else if (own.kvs().isEmpty()
-                      || own.kvs().get(0).getCreateRevision() != won.createRevision()) {
-                    fail(new RefusedException(keyIsGone));
-                  } else {
-                    result.complete(won.at(own.revision()));
-                  }
-                });
+            .whenComplete((own, failure) -> {
+              if (failure != null) {
+                fail(failure);
+              } else if (own.kvs().isEmpty()
+                  || own.kvs().get(0).getCreateRevision() != won.createRevision()) {
+                fail(new RefusedException(keyIsGone));
+              } else {
+                result.complete(won.at(own.revision()));
+              }
+            });
   }
 
   private void awaitDeletion(ByteString key, long seenRevision, Won won) {
@@ -261,11 +258,10 @@ final class Candidacy {
             member.watches(),
             KeyWatch.from(key, seenRevision + 1).addFilters(FilterType.NOPUT).build(),
             response ->
-                turn.execute(
-                    () -> {
-                      stopWatching();
-                      await(won);
-                    }));
+                turn.execute(() -> {
+                  stopWatching();
+                  await(won);
+                }));
   }
 
   private void stopWatching() {

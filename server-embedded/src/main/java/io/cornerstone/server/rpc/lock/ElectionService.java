@@ -75,14 +75,12 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
                   leader.getKey(),
                   leader.getRev(),
                   CallerKv.put(leader.getKey(), request.getValue(), leader.getLease()))
-              .thenApply(
-                  outcome -> {
-                    Candidacy.refuseUnless(
-                        CallerKv.response(outcome), EtcdError.ELECTION_NOT_LEADER);
-                    return ProclaimResponse.newBuilder()
-                        .setHeader(member.header(outcome.revision()))
-                        .build();
-                  });
+              .thenApply(outcome -> {
+                Candidacy.refuseUnless(CallerKv.response(outcome), EtcdError.ELECTION_NOT_LEADER);
+                return ProclaimResponse.newBuilder()
+                    .setHeader(member.header(outcome.revision()))
+                    .build();
+              });
         });
   }
 
@@ -97,11 +95,8 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
           LeaderKey leader = request.getLeader();
           return CallerKv.current(member, admission)
               .ifCreatedAt(leader.getKey(), leader.getRev(), CallerKv.remove(leader.getKey()))
-              .thenApply(
-                  outcome ->
-                      ResignResponse.newBuilder()
-                          .setHeader(member.header(outcome.revision()))
-                          .build());
+              .thenApply(outcome ->
+                  ResignResponse.newBuilder().setHeader(member.header(outcome.revision())).build());
         });
   }
 

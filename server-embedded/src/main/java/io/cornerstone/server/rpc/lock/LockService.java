@@ -54,10 +54,9 @@ public final class LockService extends LockGrpc.LockImplBase {
         () ->
             CallerKv.current(member, admission)
                 .delete(request.getKey())
-                .thenApply(
-                    outcome ->
-                        UnlockResponse.newBuilder()
-                            .setHeader(member.header(outcome.revision()))
-                            .build()));
+                .thenApply(outcome ->
+                    UnlockResponse.newBuilder()
+                        .setHeader(member.header(outcome.revision()))
+                        .build()));
   }
 }

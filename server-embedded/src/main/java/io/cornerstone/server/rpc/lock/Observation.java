@@ -87,16 +87,14 @@ final class Observation {
     }
     CompletableFuture<RangeResult> oldest = kv.range(CallerKv.oldest(prefix));
     var unused =
-        oldest.whenComplete(
-            (found, failure) ->
-                turn.execute(
-                    () -> {
-                      if (found != null) {
-                        found(found);
-                      } else {
-                        fail(failure == null ? new NullPointerException() : failure);
-                      }
-                    }));
+        oldest.whenComplete((found, failure) ->
+            turn.execute(() -> {
+              if (found != null) {
+                found(found);
+              } else {
+                fail(failure == null ? new NullPointerException() : failure);
+              }
+            }));
   }
 
   private void found(RangeResult found) {

@@ -32,12 +32,11 @@ final class HookedDisk {
   /** Runs a hook before the next such operation on a path that contains this text. */
   void once(String operation, String text, Hook action) {
     final AtomicBoolean isDue = new AtomicBoolean(true);
-    set(
-        (name, path) -> {
-          if (name.equals(operation) && path.toString().contains(text) && isDue.getAndSet(false)) {
-            action.before(name, path);
-          }
-        });
+    set((name, path) -> {
+      if (name.equals(operation) && path.toString().contains(text) && isDue.getAndSet(false)) {
+        action.before(name, path);
+      }
+    });
   }
 
   private <T> T hooked(Class<T> type, T target, @Nullable Path file) {

@@ -99,12 +99,11 @@ class InstanceRunIT extends RunningInstances {
         .run()
         .parts()
         .resources()
-        .push(
-            () -> {
-              if (attempts.incrementAndGet() == 1) {
-                throw new OutOfMemoryError("on purpose");
-              }
-            });
+        .push(() -> {
+          if (attempts.incrementAndGet() == 1) {
+            throw new OutOfMemoryError("on purpose");
+          }
+        });
 
     awaitRestart(instance, () -> fail(instance));
 
@@ -176,10 +175,9 @@ class InstanceRunIT extends RunningInstances {
     final Instance instance = add(join(2), kept(0).withRaft(hasty), new HookedDisk());
     instance
         .disk()
-        .set(
-            (operation, path) -> {
-              throw new NoClassDefFoundError("on purpose");
-            });
+        .set((operation, path) -> {
+          throw new NoClassDefFoundError("on purpose");
+        });
 
     fail(instance);
 

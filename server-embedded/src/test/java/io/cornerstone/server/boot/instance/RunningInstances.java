@@ -77,12 +77,11 @@ abstract class RunningInstances {
         at.client()
             .cluster()
             .memberList()
-            .thenApply(
-                list ->
-                    list.members().stream()
-                        .collect(
-                            Collectors.toMap(
-                                one -> one.isLearner() ? "learner" : one.name(), one -> one.id())))
+            .thenApply(list ->
+                list.members().stream()
+                    .collect(
+                        Collectors.toMap(
+                            one -> one.isLearner() ? "learner" : one.name(), one -> one.id())))
             .exceptionally(failure -> Map.of()));
   }
 

@@ -57,12 +57,11 @@ class TemporaryDataIT extends RunningInstances {
         };
     final List<Path> synced = new CopyOnWriteArrayList<>();
     final HookedDisk disk = new HookedDisk();
-    disk.set(
-        (operation, path) -> {
-          if (operation.startsWith("sync") || operation.equals("createDirectories")) {
-            synced.add(path);
-          }
-        });
+    disk.set((operation, path) -> {
+      if (operation.startsWith("sync") || operation.equals("createDirectories")) {
+        synced.add(path);
+      }
+    });
 
     put(add(join(1), TEMPORARY.withStorage(storage), disk), "key");
 
@@ -71,22 +70,20 @@ class TemporaryDataIT extends RunningInstances {
 
   @Test
   void aWriteThatHasFailedUnseenIsFoundBeforeARestart() throws IOException {
-    assertNewIdAfter(
-        victim -> {
-          victim.disk().once("sync", ".wal", FAILS);
-          restart(victim);
-        });
+    assertNewIdAfter(victim -> {
+      victim.disk().once("sync", ".wal", FAILS);
+      restart(victim);
+    });
   }
 
   @Test
   void aLogWithoutItsEndIsNotUsedAgain() throws IOException {
-    assertNewIdAfter(
-        victim -> {
-          final Path log = victim.run().dataDir().resolve("member/wal");
-          Files.deleteIfExists(victim.run().dataDir().resolve("instance"));
-          victim.run().parts().resources().push(() -> cutLastByte(log));
-          restart(victim);
-        });
+    assertNewIdAfter(victim -> {
+      final Path log = victim.run().dataDir().resolve("member/wal");
+      Files.deleteIfExists(victim.run().dataDir().resolve("instance"));
+      victim.run().parts().resources().push(() -> cutLastByte(log));
+      restart(victim);
+    });
   }
 
   private static void cutLastByte(Path directory) throws IOException {
@@ -99,11 +96,10 @@ class TemporaryDataIT extends RunningInstances {
 
   @Test
   void aDirectoryThatACleanerHasDeletedBringsANewId() throws IOException {
-    assertNewIdAfter(
-        victim -> {
-          new FileDisk().delete(victim.run().dataDir());
-          restart(victim);
-        });
+    assertNewIdAfter(victim -> {
+      new FileDisk().delete(victim.run().dataDir());
+      restart(victim);
+    });
   }
 
   @Test
@@ -139,15 +135,14 @@ class TemporaryDataIT extends RunningInstances {
     put(only, "before");
     final CompletableFuture<Void> isWaiting = new CompletableFuture<>();
     only.disk()
-        .set(
-            (operation, path) -> {
-              if (path.endsWith("instance.probe")) {
-                isWaiting.complete(null);
-              }
-              if (operation.equals("write")) {
-                FAILS.before(operation, path);
-              }
-            });
+        .set((operation, path) -> {
+          if (path.endsWith("instance.probe")) {
+            isWaiting.complete(null);
+          }
+          if (operation.equals("write")) {
+            FAILS.before(operation, path);
+          }
+        });
 
     var unused = only.client().kv().put("key", "value");
     get(CompletableFuture.anyOf(isWaiting, only.run().stopped()));
@@ -169,12 +164,11 @@ class TemporaryDataIT extends RunningInstances {
     put(standby, "before");
     all.get(0)
         .disk()
-        .set(
-            (operation, path) -> {
-              if (operation.equals("write")) {
-                FAILS.before(operation, path);
-              }
-            });
+        .set((operation, path) -> {
+          if (operation.equals("write")) {
+            FAILS.before(operation, path);
+          }
+        });
 
     final ClientConfig hasty = ClientConfig.DEFAULT.withCallTimeout(Duration.ofMillis(500));
     try (Client client = standby.run().newClient(hasty)) {

@@ -30,14 +30,13 @@ class CallBudgetTest {
   @Test
   void aCallWhoseStartFailsHoldsNothing() {
     assertThatIllegalStateException()
-        .isThrownBy(
-            () ->
-                budget.interceptCall(
-                    call(KVGrpc.getPutMethod()),
-                    new Metadata(),
-                    (call, headers) -> {
-                      throw new IllegalStateException();
-                    }));
+        .isThrownBy(() ->
+            budget.interceptCall(
+                call(KVGrpc.getPutMethod()),
+                new Metadata(),
+                (call, headers) -> {
+                  throw new IllegalStateException();
+                }));
     assertThat(clients.heldBytes()).isZero();
   }
 

@@ -64,11 +64,10 @@ class ResponseSizesTest {
         responses.interceptCall(
             call,
             new Metadata(),
-            ServerCalls.asyncUnaryCall(
-                (request, observer) -> {
-                  observer.onNext(response.build());
-                  observer.onCompleted();
-                }));
+            ServerCalls.asyncUnaryCall((request, observer) -> {
+              observer.onNext(response.build());
+              observer.onCompleted();
+            }));
     listener.onMessage(RangeRequest.getDefaultInstance());
     listener.onHalfClose();
     if (isAccepted) {

@@ -37,11 +37,10 @@ public final class ClusterHealth {
       Read read = new Read(ClusterProbe.failure(coordinator.client(), timeout), System.nanoTime());
       lastRead = read;
       read.failure()
-          .ifPresent(
-              failure -> {
-                details.put("error", String.valueOf(failure.getMessage()));
-                hint.after(failure).ifPresent(text -> details.put("hint", text));
-              });
+          .ifPresent(failure -> {
+            details.put("error", String.valueOf(failure.getMessage()));
+            hint.after(failure).ifPresent(text -> details.put("hint", text));
+          });
       details.put(
           "connected",
           Waiting.join(coordinator.client().diagnose()).endpoints().stream()

@@ -126,13 +126,12 @@ public final class HoldsEndpoint implements Instrumentation {
   public Holdings holdings() {
     List<Held> all =
         holds.entrySet().stream()
-            .map(
-                entry ->
-                    new Held(
-                        entry.getKey().kind(),
-                        entry.getKey().name(),
-                        entry.getValue().size(),
-                        entry.getValue().get(0)))
+            .map(entry ->
+                new Held(
+                    entry.getKey().kind(),
+                    entry.getKey().name(),
+                    entry.getValue().size(),
+                    entry.getValue().get(0)))
             .sorted(Comparator.comparing(Held::name).thenComparing(Held::kind))
             .toList();
     return new Holdings(

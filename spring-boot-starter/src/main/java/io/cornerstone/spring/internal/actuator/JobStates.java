@@ -32,16 +32,15 @@ record JobStates(Supplier<Coordinator> coordinator)
         .kv()
         .withTimeout(TIMEOUT)
         .get(keys.live())
-        .handle(
-            (found, failure) -> {
-              Map<String, Object> entry = new LinkedHashMap<>(job);
-              if (failure != null) {
-                entry.put("error", String.valueOf(Failures.unwrap(failure).getMessage()));
-              } else {
-                JobView.of(keys, found.kvs()).ifPresent(view -> add(view, entry));
-              }
-              return entry;
-            });
+        .handle((found, failure) -> {
+          Map<String, Object> entry = new LinkedHashMap<>(job);
+          if (failure != null) {
+            entry.put("error", String.valueOf(Failures.unwrap(failure).getMessage()));
+          } else {
+            JobView.of(keys, found.kvs()).ifPresent(view -> add(view, entry));
+          }
+          return entry;
+        });
   }
 
   private static void add(JobView view, Map<String, Object> entry) {

@@ -20,12 +20,11 @@ final class ToleranceMeters implements MeterBinder {
         .getObject()
         .member()
         .failureTolerance()
-        .forEach(
-            (kind, value) ->
-                Gauge.builder("cornerstone.failure.tolerance", value::getAsDouble)
-                    .description(
-                        "How many more voters, hosts or zones may fail before the cluster stops; -1 without a leader.")
-                    .tag("of", kind)
-                    .register(registry));
+        .forEach((kind, value) ->
+            Gauge.builder("cornerstone.failure.tolerance", value::getAsDouble)
+                .description(
+                    "How many more voters, hosts or zones may fail before the cluster stops; -1 without a leader.")
+                .tag("of", kind)
+                .register(registry));
   }
 }

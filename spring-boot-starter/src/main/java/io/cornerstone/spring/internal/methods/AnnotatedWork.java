@@ -126,9 +126,8 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle,
     ConfigurableListableBeanFactory beans = context.getBeanFactory();
     background =
         annotated().background().stream()
-            .map(
-                each ->
-                    new Workers.Bound(each.method(), each.method().bind(beans, each.beanName())))
+            .map(each ->
+                new Workers.Bound(each.method(), each.method().bind(beans, each.beanName())))
             .toList();
     stopped = new ParkingFuture<>();
     elections.start();

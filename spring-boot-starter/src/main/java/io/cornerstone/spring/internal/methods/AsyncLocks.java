@@ -116,14 +116,13 @@ final class AsyncLocks {
       CompletableFuture<Optional<AsyncEntry>> wait = access.enterAlone(request.timeout());
       var unusedCancel = result.whenComplete((value, failure) -> wait.cancel(false));
       var unused =
-          wait.whenComplete(
-              (entry, failure) -> {
-                if (failure == null) {
-                  dispatch(entry.orElseThrow());
-                } else if (!result.isDone()) {
-                  notAcquired(failure);
-                }
-              });
+          wait.whenComplete((entry, failure) -> {
+            if (failure == null) {
+              dispatch(entry.orElseThrow());
+            } else if (!result.isDone()) {
+              notAcquired(failure);
+            }
+          });
       return result;
     }
 
@@ -142,26 +141,24 @@ final class AsyncLocks {
       if (earlier != null) {
         return earlier;
       }
-      execute(
-          () -> {
-            TimeoutException named = late;
-            try {
-              named = access.late(request.timeout());
-            } catch (InterruptedException | RuntimeException unread) {
-              late.addSuppressed(unread);
-            } finally {
-              reads.remove(key);
-              own.complete(named);
-            }
-          });
+      execute(() -> {
+        TimeoutException named = late;
+        try {
+          named = access.late(request.timeout());
+        } catch (InterruptedException | RuntimeException unread) {
+          late.addSuppressed(unread);
+        } finally {
+          reads.remove(key);
+          own.complete(named);
+        }
+      });
       return own;
     }
 
     private void fail(Throwable failure) {
-      complete(
-          () -> {
-            throw failure;
-          });
+      complete(() -> {
+        throw failure;
+      });
     }
 
     private void dispatch(AsyncEntry entry) {
@@ -184,9 +181,8 @@ final class AsyncLocks {
       CompletableFuture<?> running = work;
       entry.whenUnsafe(() -> execute(() -> cancel(running)));
       var unused =
-          running.whenComplete(
-              (value, failure) ->
-                  leave(entry, value, failure == null ? null : Failures.unwrap(failure)));
+          running.whenComplete((value, failure) ->
+              leave(entry, value, failure == null ? null : Failures.unwrap(failure)));
     }
 
     /** Cancelling runs the stages of the work on this thread. */
@@ -230,18 +226,17 @@ final class AsyncLocks {
     }
 
     private void complete(HeldCall.Body outcome) {
-      execute(
-          () -> {
-            try (Registration unused = caller.enter()) {
-              try {
-                result.complete(outcome.run());
-              } catch (Throwable e) {
-                result.completeExceptionally(e);
-              }
-            } catch (RuntimeException | Error ofContext) {
-              result.completeExceptionally(ofContext);
-            }
-          });
+      execute(() -> {
+        try (Registration unused = caller.enter()) {
+          try {
+            result.complete(outcome.run());
+          } catch (Throwable e) {
+            result.completeExceptionally(e);
+          }
+        } catch (RuntimeException | Error ofContext) {
+          result.completeExceptionally(ofContext);
+        }
+      });
     }
   }
 }

@@ -33,26 +33,24 @@ final class Campaign {
             election, Supervising.of(hold -> gate.serve(hold, () -> firstResult.complete(true))));
     Registration observation =
         new Election(coordinator.client(), election)
-            .observe(
-                leader -> {
-                  if (leader.isPresent() && !isOwn(coordinator, election, leader.get())) {
-                    firstResult.complete(true);
-                  }
-                });
+            .observe(leader -> {
+              if (leader.isPresent() && !isOwn(coordinator, election, leader.get())) {
+                firstResult.complete(true);
+              }
+            });
     // One call opens the session, and one campaigns.
     Duration patience = coordinator.client().config().callTimeout().multipliedBy(2);
     var unused =
         TimerThread.completeOnTimeout(firstResult, false, patience)
-            .thenAccept(
-                isKnown -> {
-                  observation.close();
-                  if (!isKnown) {
-                    LOG.warn(
-                        "the election {} has no result after {} ms; calls are skipped until this instance leads",
-                        election,
-                        patience.toMillis());
-                  }
-                });
+            .thenAccept(isKnown -> {
+              observation.close();
+              if (!isKnown) {
+                LOG.warn(
+                    "the election {} has no result after {} ms; calls are skipped until this instance leads",
+                    election,
+                    patience.toMillis());
+              }
+            });
   }
 
   /** The name of a candidate's key begins with its lease. */

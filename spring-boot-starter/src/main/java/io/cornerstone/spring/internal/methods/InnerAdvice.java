@@ -55,11 +55,10 @@ final class InnerAdvice {
 
   private static boolean retriesInside(ListableBeanFactory beans, Ordered guard) {
     return beans.getBeansOfType(Advisor.class, false, false).values().stream()
-        .anyMatch(
-            advisor ->
-                isOfSpringRetry(advisor)
-                    && advisor instanceof Ordered retries
-                    && retries.getOrder() > guard.getOrder());
+        .anyMatch(advisor ->
+            isOfSpringRetry(advisor)
+                && advisor instanceof Ordered retries
+                && retries.getOrder() > guard.getOrder());
   }
 
   private static boolean isOfSpringRetry(Advisor advisor) {

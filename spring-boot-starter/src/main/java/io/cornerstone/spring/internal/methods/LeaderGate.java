@@ -77,18 +77,17 @@ final class LeaderGate {
     HeldCall call = new HeldCall(List.of(election));
 
     try (Registration unused = admitted.activity.enter()) {
-      admitted.hold.call(
-          () -> {
-            var unusedRun = admitted.activity.beginRun();
-            call.run(
-                client,
-                admitted.hold,
-                () -> {
-                  transaction.join(call, () -> retain(election, admitted));
-                  return body.run();
-                });
-            return true;
-          });
+      admitted.hold.call(() -> {
+        var unusedRun = admitted.activity.beginRun();
+        call.run(
+            client,
+            admitted.hold,
+            () -> {
+              transaction.join(call, () -> retain(election, admitted));
+              return body.run();
+            });
+        return true;
+      });
     } catch (HoldLostException lost) {
       return call.outcome(lost);
     } finally {

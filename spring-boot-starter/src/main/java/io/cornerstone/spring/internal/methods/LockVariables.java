@@ -26,9 +26,8 @@ final class LockVariables {
         names.stream()
             .filter(name -> !name.isEmpty())
             .flatMap(name -> LockNames.parse(name).stream())
-            .flatMap(
-                part ->
-                    part instanceof SpelExpression spel ? Stream.of(spel.getAST()) : Stream.empty())
+            .flatMap(part ->
+                part instanceof SpelExpression spel ? Stream.of(spel.getAST()) : Stream.empty())
             .toList();
     Set<String> known = variablesOf(method);
     expressions.stream()

@@ -24,39 +24,34 @@ final class LockedMonos {
       Supplier<LockedMethod.Request> request,
       MethodInvocation invocation,
       boolean refusesTransactions) {
-    return Mono.create(
-        sink -> {
-          ContextView context = sink.contextView();
-          if (refusesTransactions && Transactions.isReactiveActive(context::getOrEmpty)) {
-            sink.error(
-                new IllegalStateException(
-                    "the lock of "
-                        + invocation.getMethod().getName()
-                        + " would end before the caller's reactive transaction; put @UnderLock on the method that begins the transaction"));
-            return;
-          }
-          CompletableFuture<@Nullable Object> result =
-              locks.start(
-                  request,
-                  CallerContext.ofThisThread(context),
-                  () -> subscribe(invocation, context));
-          // The work is not cancelled: a blocking step of it would go on after the release.
-          AtomicBoolean isCancelled = new AtomicBoolean();
-          sink.onCancel(
-              () -> {
-                isCancelled.set(true);
-                result.cancel(false);
-              });
-          var unused =
-              result.whenComplete(
-                  (value, failure) -> {
-                    if (failure == null) {
-                      sink.success(value);
-                    } else if (!isCancelled.get()) {
-                      sink.error(failure);
-                    }
-                  });
-        });
+    return Mono.create(sink -> {
+      ContextView context = sink.contextView();
+      if (refusesTransactions && Transactions.isReactiveActive(context::getOrEmpty)) {
+        sink.error(
+            new IllegalStateException(
+                "the lock of "
+                    + invocation.getMethod().getName()
+                    + " would end before the caller's reactive transaction; put @UnderLock on the method that begins the transaction"));
+        return;
+      }
+      CompletableFuture<@Nullable Object> result =
+          locks.start(
+              request, CallerContext.ofThisThread(context), () -> subscribe(invocation, context));
+      // The work is not cancelled: a blocking step of it would go on after the release.
+      AtomicBoolean isCancelled = new AtomicBoolean();
+      sink.onCancel(() -> {
+        isCancelled.set(true);
+        result.cancel(false);
+      });
+      var unused =
+          result.whenComplete((value, failure) -> {
+            if (failure == null) {
+              sink.success(value);
+            } else if (!isCancelled.get()) {
+              sink.error(failure);
+            }
+          });
+    });
   }
 
   private static CompletionStage<?> subscribe(MethodInvocation invocation, ContextView context)

@@ -50,9 +50,8 @@ final class MapperCodecs {
       tools.jackson.databind.json.JsonMapper own =
           beans
               .getBeanProvider(tools.jackson.databind.json.JsonMapper.class)
-              .getIfUnique(
-                  () ->
-                      tools.jackson.databind.json.JsonMapper.builder().findAndAddModules().build());
+              .getIfUnique(() ->
+                  tools.jackson.databind.json.JsonMapper.builder().findAndAddModules().build());
       // Jackson 2 would read the number of a month as that of the next one.
       SimpleModule months = new SimpleModule("month names");
       if (own.writeValueAsString(Month.JANUARY).equals("1")) {

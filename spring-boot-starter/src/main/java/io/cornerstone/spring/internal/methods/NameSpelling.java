@@ -73,12 +73,11 @@ record NameSpelling(
   private String replaceSuspects(String name, BiFunction<Matcher, String, String> replacement) {
     Matcher found = SUSPECT.matcher(name);
     AtomicInteger position = new AtomicInteger();
-    return found.replaceAll(
-        match ->
-            Matcher.quoteReplacement(
-                meant(name, found, position)
-                    .map(meant -> replacement.apply(found, meant))
-                    .orElse(match.group())));
+    return found.replaceAll(match ->
+        Matcher.quoteReplacement(
+            meant(name, found, position)
+                .map(meant -> replacement.apply(found, meant))
+                .orElse(match.group())));
   }
 
   static String quote(String text) {

@@ -38,11 +38,10 @@ final class RefreshedWork implements ApplicationListener<ApplicationEvent> {
         .map(AnnotatedBeans.Background::beanName)
         .distinct()
         .filter(work::hasDestroyMethod)
-        .forEach(
-            bean ->
-                LOG.warn(
-                    "the bean {} has @RefreshScope and a destroy method, which a refresh calls even while a job, listener or partition of that bean runs; move what it closes to another bean with @RefreshScope, and call that bean",
-                    bean));
+        .forEach(bean ->
+            LOG.warn(
+                "the bean {} has @RefreshScope and a destroy method, which a refresh calls even while a job, listener or partition of that bean runs; move what it closes to another bean with @RefreshScope, and call that bean",
+                bean));
     context.addApplicationListener(work);
   }
 

@@ -116,12 +116,11 @@ final class ContextCluster extends MapPropertySource {
     if (cluster != null) {
       beans.registerSingleton("testCluster", cluster);
       beans.registerSingleton("testClusterFaults", cluster.faults());
-      context.addApplicationListener(
-          event -> {
-            if (event instanceof AfterTestMethodEvent) {
-              cluster.restartAll();
-            }
-          });
+      context.addApplicationListener(event -> {
+        if (event instanceof AfterTestMethodEvent) {
+          cluster.restartAll();
+        }
+      });
     }
   }
 

@@ -38,15 +38,14 @@ public final class InstanceStarter {
     }
     SpringApplication application = new SpringApplication(source);
     application.setMainApplicationClass(source);
-    application.addInitializers(
-        context -> {
-          freeManagementPort(context.getEnvironment(), settings);
-          ContextCluster.at(cluster.endpoints()).addTo(context);
-          context
-              .getEnvironment()
-              .getPropertySources()
-              .addFirst(new MapPropertySource("cornerstoneTestInstance", settings));
-        });
+    application.addInitializers(context -> {
+      freeManagementPort(context.getEnvironment(), settings);
+      ContextCluster.at(cluster.endpoints()).addTo(context);
+      context
+          .getEnvironment()
+          .getPropertySources()
+          .addFirst(new MapPropertySource("cornerstoneTestInstance", settings));
+    });
     // Boot reads some properties, such as profiles, before the initializer runs.
     return application.run(
         settings.entrySet().stream().map(entry -> "--" + entry).toArray(String[]::new));
@@ -59,11 +58,10 @@ public final class InstanceStarter {
       client
           .config()
           .credentials()
-          .ifPresent(
-              login -> {
-                settings.put("cornerstone.username", login.user());
-                settings.put("cornerstone.password", login.password());
-              });
+          .ifPresent(login -> {
+            settings.put("cornerstone.username", login.user());
+            settings.put("cornerstone.password", login.password());
+          });
     }
     if (cluster.endpoints().get(0).startsWith("https:")) {
       settings.put("cornerstone.ssl.bundle", "testcluster");

@@ -41,12 +41,11 @@ final class PendingWrites implements TransactionSynchronization {
 
   static PendingWrites ofThisTransaction() {
     return find()
-        .orElseGet(
-            () -> {
-              PendingWrites first = new PendingWrites();
-              TransactionSynchronizationManager.registerSynchronization(first);
-              return first;
-            });
+        .orElseGet(() -> {
+          PendingWrites first = new PendingWrites();
+          TransactionSynchronizationManager.registerSynchronization(first);
+          return first;
+        });
   }
 
   private static Optional<PendingWrites> find() {

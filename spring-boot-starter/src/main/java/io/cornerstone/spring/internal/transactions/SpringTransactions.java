@@ -89,9 +89,8 @@ final class SpringTransactions implements CallerTransactions.Framework {
     return !TransactionSynchronizationManager.isSynchronizationActive()
         && TransactionSynchronizationManager.getCurrentTransactionName() == null
         && TransactionSynchronizationManager.getResourceMap().values().stream()
-            .anyMatch(
-                bound ->
-                    bound instanceof ResourceHolderSupport holder
-                        && holder.isSynchronizedWithTransaction());
+            .anyMatch(bound ->
+                bound instanceof ResourceHolderSupport holder
+                    && holder.isSynchronizedWithTransaction());
   }
 }

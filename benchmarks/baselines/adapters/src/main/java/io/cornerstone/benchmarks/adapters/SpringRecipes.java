@@ -34,10 +34,8 @@ public final class SpringRecipes extends CornerstoneRecipes {
 
   /** Runs the load for the comparison. */
   public static void main(String[] arguments) {
-    RecipeLoad.serve(
-        endpoint ->
-            new SpringRecipes(
-                endpoint, start(endpoint, "", beans -> beans.register(Locked.class))));
+    RecipeLoad.serve(endpoint ->
+        new SpringRecipes(endpoint, start(endpoint, "", beans -> beans.register(Locked.class))));
   }
 
   private static AnnotationConfigApplicationContext start(

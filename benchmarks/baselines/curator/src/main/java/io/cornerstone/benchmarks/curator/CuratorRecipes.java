@@ -187,13 +187,12 @@ public final class CuratorRecipes implements RecipeClient {
   public void consume(String name, Runnable onItem) {
     SimpleDistributedQueue queue = new SimpleDistributedQueue(client, name);
     FutureTask<Void> loop =
-        new FutureTask<>(
-            () -> {
-              while (true) {
-                queue.take();
-                onItem.run();
-              }
-            });
+        new FutureTask<>(() -> {
+          while (true) {
+            queue.take();
+            onItem.run();
+          }
+        });
     consumer = loop;
     new Thread(loop, "consumer").start();
   }

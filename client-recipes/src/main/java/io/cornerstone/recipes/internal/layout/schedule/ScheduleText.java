@@ -130,11 +130,10 @@ public final class ScheduleText {
    */
   public static String display(String stored) {
     return as(Every.class, stored)
-        .map(
-            every ->
-                EVERY
-                    + Durations.text(every.period())
-                    + every.start().map(start -> FROM + start).orElse(""))
+        .map(every ->
+            EVERY
+                + Durations.text(every.period())
+                + every.start().map(start -> FROM + start).orElse(""))
         .orElseGet(() -> stored.replaceFirst("\\(Z\\)$", "(UTC)"));
   }
 

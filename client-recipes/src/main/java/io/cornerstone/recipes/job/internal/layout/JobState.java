@@ -168,17 +168,16 @@ public record JobState(
         .with("created", created)
         .withAny("succeeded", lastSuccess)
         .withAny("outcome", lastOutcome);
-    attempt.ifPresent(
-        open ->
-            fields
-                .with("attempt", open.number())
-                .with("scheduled", open.scheduledAt())
-                .with("manual", open.isManual())
-                .with("cutOffs", open.cutOffs())
-                .withAny("shutdowns", Optional.of(open.shutdowns()).filter(count -> count > 0))
-                .with("instance", open.instance())
-                .with("started", open.startedAt())
-                .withAny("retry", open.retryAt()));
+    attempt.ifPresent(open ->
+        fields
+            .with("attempt", open.number())
+            .with("scheduled", open.scheduledAt())
+            .with("manual", open.isManual())
+            .with("cutOffs", open.cutOffs())
+            .withAny("shutdowns", Optional.of(open.shutdowns()).filter(count -> count > 0))
+            .with("instance", open.instance())
+            .with("started", open.startedAt())
+            .withAny("retry", open.retryAt()));
     return fields.encodeVersioned();
   }
 

@@ -49,24 +49,20 @@ public record JobView(
     LiveKeys live = LiveKeys.among(job, keys);
     return live.state()
         .or(() -> live.stateKey().map(unreadable -> UNREADABLE))
-        .map(
-            state ->
-                new JobView(
-                    state.position().schedule(),
-                    state.attempt().flatMap(JobState.Attempt::retryAt).or(state.position()::next),
-                    live.isPaused(),
-                    live.request().isPresent(),
-                    live.runningOn(),
-                    live.runToken(),
-                    live.isStuck(),
-                    state.attempt(),
-                    state.lastSuccess(),
-                    state.lastOutcome(),
-                    state.created(),
-                    live.instances().stream()
-                        .map(one -> one.declared().instance())
-                        .sorted()
-                        .toList()));
+        .map(state ->
+            new JobView(
+                state.position().schedule(),
+                state.attempt().flatMap(JobState.Attempt::retryAt).or(state.position()::next),
+                live.isPaused(),
+                live.request().isPresent(),
+                live.runningOn(),
+                live.runToken(),
+                live.isStuck(),
+                state.attempt(),
+                state.lastSuccess(),
+                state.lastOutcome(),
+                state.created(),
+                live.instances().stream().map(one -> one.declared().instance()).sorted().toList()));
   }
 
   /** Returns false if the state is damaged or from a later version. Its times then mean nothing. */

@@ -256,11 +256,10 @@ public final class ThreadLock<A> implements Lock, KeepableLock<A> {
 
   @Override
   public void lock() {
-    Threads.uninterruptibly(
-        () -> {
-          lockInterruptibly();
-          return true;
-        });
+    Threads.uninterruptibly(() -> {
+      lockInterruptibly();
+      return true;
+    });
   }
 
   @Override

@@ -86,14 +86,13 @@ public final class FrontItems {
     return client
         .kv()
         .get(range, then.withLimit(taken.size() + PAGE))
-        .thenCompose(
-            found -> {
-              found.kvs().stream().filter(layout::isItem).map(this::item).forEach(items::add);
-              Bytes next = found.more() ? after(found.kvs()) : range.rangeEnd();
-              return readsLeft == 1 || !range.contains(next)
-                  ? completedFuture(items)
-                  : collect(KeyRange.between(next, range.rangeEnd()), items, readsLeft - 1);
-            });
+        .thenCompose(found -> {
+          found.kvs().stream().filter(layout::isItem).map(this::item).forEach(items::add);
+          Bytes next = found.more() ? after(found.kvs()) : range.rangeEnd();
+          return readsLeft == 1 || !range.contains(next)
+              ? completedFuture(items)
+              : collect(KeyRange.between(next, range.rangeEnd()), items, readsLeft - 1);
+        });
   }
 
   /** Skips the rest of a priority once an item of it is known to wait. */
@@ -134,11 +133,10 @@ public final class FrontItems {
         .txn()
         .then(retries.stream().map(item -> Op.get(backOffKey(item.id()), then)).toList())
         .commit()
-        .thenApply(
-            found ->
-                items.stream()
-                    .map(item -> item.isRetry() ? retry(item, retries.indexOf(item), found) : item)
-                    .toList());
+        .thenApply(found ->
+            items.stream()
+                .map(item -> item.isRetry() ? retry(item, retries.indexOf(item), found) : item)
+                .toList());
   }
 
   private static Stream<Item> retries(List<Item> items, boolean isTaken) {

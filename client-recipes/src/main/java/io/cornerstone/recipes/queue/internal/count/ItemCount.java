@@ -118,10 +118,9 @@ public final class ItemCount {
             GetOptions.DEFAULT.withRevision(at).withKeysOnly().withLimit(PAGE_NEXT))
         .thenCompose(rest -> from(rest, range, at, pagesLeft - 1))
         .thenApply(rest -> seen + rest)
-        .exceptionallyCompose(
-            failure ->
-                Failures.is(failure, EtcdError.COMPACTED)
-                    ? ParkingFuture.completedFuture(atMost)
-                    : ParkingFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            Failures.is(failure, EtcdError.COMPACTED)
+                ? ParkingFuture.completedFuture(atMost)
+                : ParkingFuture.failedFuture(failure));
   }
 }

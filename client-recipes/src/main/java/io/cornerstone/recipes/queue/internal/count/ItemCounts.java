@@ -89,19 +89,18 @@ public final class ItemCounts implements Registration {
         .txn()
         .then(reads)
         .commit()
-        .thenCompose(
-            answer -> {
-              Bytes stored = ScanStart.keyOf(layout, answer.get(others.size()).first());
-              floor = stored;
-              delayed.update(front, answer.get(others.size() + 1), answer.revision());
-              return stored.compareTo(from) < 0
-                  ? with(othersFor)
-                  : ready
-                      .in(answer)
-                      .thenCombine(
-                          later.in(answer),
-                          (first, second) -> new Counted(answer, first, second, stored));
-            });
+        .thenCompose(answer -> {
+          Bytes stored = ScanStart.keyOf(layout, answer.get(others.size()).first());
+          floor = stored;
+          delayed.update(front, answer.get(others.size() + 1), answer.revision());
+          return stored.compareTo(from) < 0
+              ? with(othersFor)
+              : ready
+                  .in(answer)
+                  .thenCombine(
+                      later.in(answer),
+                      (first, second) -> new Counted(answer, first, second, stored));
+        });
   }
 
   public CompletableFuture<QueueCounts> counts() {
@@ -117,18 +116,17 @@ public final class ItemCounts implements Registration {
     Function<TxnResult, CompletableFuture<Long>> dead = addDeadLetters(reads);
     return with((front, now) ->
             Stream.concat(reads.stream(), Stream.of(DueItems.read(layout, front, now, 0))).toList())
-        .thenCompose(
-            found -> {
-              TxnResult answer = found.answer();
-              List<String> taken =
-                  answer.get(0).kvs().stream()
-                      .filter(kv -> !layout.isNested(kv.key()))
-                      .map(kv -> kv.value().utf8())
-                      .filter(ItemIds::isId)
-                      .toList();
-              DueItems due = DueItems.of(layout, answer.get(reads.size()));
-              return dead.apply(answer).thenApply(count -> new Census(found, taken, due, count));
-            });
+        .thenCompose(found -> {
+          TxnResult answer = found.answer();
+          List<String> taken =
+              answer.get(0).kvs().stream()
+                  .filter(kv -> !layout.isNested(kv.key()))
+                  .map(kv -> kv.value().utf8())
+                  .filter(ItemIds::isId)
+                  .toList();
+          DueItems due = DueItems.of(layout, answer.get(reads.size()));
+          return dead.apply(answer).thenApply(count -> new Census(found, taken, due, count));
+        });
   }
 
   /** Appends the reads that count the dead letters, and returns what takes their results. */

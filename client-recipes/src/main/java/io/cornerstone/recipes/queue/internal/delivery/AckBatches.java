@@ -45,28 +45,23 @@ public final class AckBatches {
 
   private static void sendAll(List<Ending> endings) {
     Map<Session, List<Ending>> bySession = new LinkedHashMap<>();
-    endings.forEach(
-        one ->
-            bySession.computeIfAbsent(one.delivery().session(), key -> new ArrayList<>()).add(one));
-    bySession.forEach(
-        (session, all) ->
-            Lists.partition(all, QueueSpec.BATCH_MAX).forEach(one -> send(session, one)));
+    endings.forEach(one ->
+        bySession.computeIfAbsent(one.delivery().session(), key -> new ArrayList<>()).add(one));
+    bySession.forEach((session, all) ->
+        Lists.partition(all, QueueSpec.BATCH_MAX).forEach(one -> send(session, one)));
   }
 
   private static void send(Session session, List<Ending> batch) {
     Op.Nested txn = new Op.Nested(List.of(), batch.stream().map(Ending::op).toList(), List.of());
     var unused =
         EndingTxn.commit(session, txn)
-            .thenAccept(
-                outcome -> {
-                  for (int i = 0; i < batch.size(); i++) {
-                    int index = i;
-                    Ending ending = batch.get(i);
-                    ending
-                        .delivery()
-                        .ended(ending, outcome, answer -> EndingTxn.part(answer, index));
-                  }
-                });
+            .thenAccept(outcome -> {
+              for (int i = 0; i < batch.size(); i++) {
+                int index = i;
+                Ending ending = batch.get(i);
+                ending.delivery().ended(ending, outcome, answer -> EndingTxn.part(answer, index));
+              }
+            });
   }
 
   /**

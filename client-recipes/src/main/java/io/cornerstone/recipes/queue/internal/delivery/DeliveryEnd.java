@@ -138,13 +138,12 @@ public final class DeliveryEnd {
     if (ack == null) {
       return ParkingFuture.completedFuture(Acknowledged.NO);
     }
-    return ack.handle(
-        (done, failure) -> {
-          if (failure == null) {
-            return Acknowledged.YES;
-          }
-          return failure instanceof IndeterminateException ? Acknowledged.UNKNOWN : Acknowledged.NO;
-        });
+    return ack.handle((done, failure) -> {
+      if (failure == null) {
+        return Acknowledged.YES;
+      }
+      return failure instanceof IndeterminateException ? Acknowledged.UNKNOWN : Acknowledged.NO;
+    });
   }
 
   void expectDeletion() {
@@ -281,23 +280,22 @@ public final class DeliveryEnd {
    */
   private void begin(Settlement next, Runnable start, Consumer<Settlement> otherwise) {
     isEnding = true;
-    steps.execute(
-        () -> {
-          if (state == State.OPEN) {
-            state = State.SETTLING;
-            settlement = next;
-            if (next.kind() == Kind.ACK) {
-              hold.expectDeletion();
-            }
-            try {
-              start.run();
-            } catch (RuntimeException e) { // The client refuses the user's operations.
-              reopen(next, e);
-            }
-          } else {
-            otherwise.accept(requireNonNull(settlement));
-          }
-        });
+    steps.execute(() -> {
+      if (state == State.OPEN) {
+        state = State.SETTLING;
+        settlement = next;
+        if (next.kind() == Kind.ACK) {
+          hold.expectDeletion();
+        }
+        try {
+          start.run();
+        } catch (RuntimeException e) { // The client refuses the user's operations.
+          reopen(next, e);
+        }
+      } else {
+        otherwise.accept(requireNonNull(settlement));
+      }
+    });
   }
 
   Session session() {
@@ -338,14 +336,13 @@ public final class DeliveryEnd {
 
   /** Takes the outcome of a transaction; {@code part} finds the result of this delivery. */
   void ended(Ending ending, Outcome<TxnResult> outcome, UnaryOperator<TxnResult> part) {
-    steps.execute(
-        () ->
-            outcome.accept(
-                answer -> {
-                  spec.recent().note(answer.revision());
-                  answered(part.apply(answer), outcome.doubt(), ending.settlement());
-                },
-                failure -> failed(failure, outcome.doubt(), ending)));
+    steps.execute(() ->
+        outcome.accept(
+            answer -> {
+              spec.recent().note(answer.revision());
+              answered(part.apply(answer), outcome.doubt(), ending.settlement());
+            },
+            failure -> failed(failure, outcome.doubt(), ending)));
   }
 
   private void failed(Throwable failure, @Nullable IndeterminateException doubt, Ending ending) {
@@ -401,14 +398,13 @@ public final class DeliveryEnd {
   private void settled(Settlement last, ReleaseOutcome outcome) {
     state = State.SETTLED;
     visibility.close();
-    steps.deliver(
-        () -> {
-          finished.complete(null);
-          if (last.kind() != Kind.TIMEOUT) { // After a timeout, the listeners hear of the loss.
-            hold.release();
-          }
-          last.done().complete(outcome);
-        });
+    steps.deliver(() -> {
+      finished.complete(null);
+      if (last.kind() != Kind.TIMEOUT) { // After a timeout, the listeners hear of the loss.
+        hold.release();
+      }
+      last.done().complete(outcome);
+    });
   }
 
   private void report(Settlement ended, ReleaseOutcome outcome) {

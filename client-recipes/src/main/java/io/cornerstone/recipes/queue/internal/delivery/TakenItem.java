@@ -194,12 +194,11 @@ public final class TakenItem<T> extends AbstractHold
   @Override
   public Registration onLost(Consumer<? super LossCause> listener) {
     requireNonNull(listener, "listener");
-    return hold.onLost(
-        cause -> {
-          if (!end.isDeletionExpected()) {
-            listener.accept(cause);
-          }
-        });
+    return hold.onLost(cause -> {
+      if (!end.isDeletionExpected()) {
+        listener.accept(cause);
+      }
+    });
   }
 
   @Override

@@ -176,11 +176,10 @@ final class LinePlace {
             .range(ContenderNames.range(folder))
             .withoutPuts()
             .listen(new WatchRetry(client, deletions));
-    lineWatcher.put(
-        () -> {
-          deletions.isClosed = true;
-          watcher.close();
-        });
+    lineWatcher.put(() -> {
+      deletions.isClosed = true;
+      watcher.close();
+    });
     owner.whenDone(watcher.created(), revision -> sendRead(), reportedByTheWatcher -> {});
   }
 
@@ -341,12 +340,11 @@ final class LinePlace {
     }
 
     private void whileOpen(Runnable step) {
-      owner.execute(
-          () -> {
-            if (!isClosed) {
-              step.run();
-            }
-          });
+      owner.execute(() -> {
+        if (!isClosed) {
+          step.run();
+        }
+      });
     }
   }
 }

@@ -77,9 +77,8 @@ public record Admission(
             : () ->
                 items
                     .with(reads)
-                    .thenApply(
-                        seen ->
-                            of(seen.answer(), hashes, capacity - seen.ready() - seen.delayed()));
+                    .thenApply(seen ->
+                        of(seen.answer(), hashes, capacity - seen.ready() - seen.delayed()));
     return Retry.untilAnswered(client, request, shouldAbort)
         .thenCompose(seen -> seen.withStatesOfItems(commit, layout));
   }
@@ -121,21 +120,20 @@ public record Admission(
     named.forEach(item -> reads.add(Op.get(layout.dead(item.getValue()))));
     return commit
         .apply(reads)
-        .thenApply(
-            found -> {
-              Map<String, String> live = new LinkedHashMap<>();
-              Map<String, KeyValue> dead = new LinkedHashMap<>();
-              for (int i = 0; i < named.size(); i++) {
-                String hash = named.get(i).getKey();
-                Optional<KeyValue> letter = found.get(named.size() + i).first();
-                if (letter.isPresent()) {
-                  dead.put(hash, letter.get());
-                } else if (found.get(i).count() > 0) {
-                  live.put(hash, named.get(i).getValue());
-                }
-              }
-              return new Admission(revision, false, room, gateVersion, markers, live, dead);
-            });
+        .thenApply(found -> {
+          Map<String, String> live = new LinkedHashMap<>();
+          Map<String, KeyValue> dead = new LinkedHashMap<>();
+          for (int i = 0; i < named.size(); i++) {
+            String hash = named.get(i).getKey();
+            Optional<KeyValue> letter = found.get(named.size() + i).first();
+            if (letter.isPresent()) {
+              dead.put(hash, letter.get());
+            } else if (found.get(i).count() > 0) {
+              live.put(hash, named.get(i).getValue());
+            }
+          }
+          return new Admission(revision, false, room, gateVersion, markers, live, dead);
+        });
   }
 
   /** The id of the item that makes a put a duplicate. */

@@ -82,11 +82,10 @@ public final class Cancellation {
     }
     Bytes name = Bytes.of(id);
     return commit(client.txn().then(Op.get(layout.allTaken())))
-        .thenCompose(
-            taken ->
-                taken.get(0).kvs().stream().anyMatch(kv -> kv.value().equals(name))
-                    ? ParkingFuture.completedFuture(false)
-                    : delete(ready));
+        .thenCompose(taken ->
+            taken.get(0).kvs().stream().anyMatch(kv -> kv.value().equals(name))
+                ? ParkingFuture.completedFuture(false)
+                : delete(ready));
   }
 
   /** The id does not tell until when a worker has delayed the item. */
@@ -95,22 +94,20 @@ public final class Cancellation {
     GetOptions page = GetOptions.DEFAULT.withRevision(revision).withLimit(PAGE);
     return commit(client.txn().then(Op.get(rest, page)))
         .thenApply(answer -> answer.get(0))
-        .thenCompose(
-            found -> {
-              for (KeyValue kv : found.kvs()) {
-                if (ItemIds.idOf(kv.key()).equals(id) && layout.isItem(kv)) {
-                  return delete(kv);
-                }
-              }
-              return found.more()
-                  ? search(KeyOrder.afterLast(found.kvs()), revision)
-                  : ParkingFuture.completedFuture(false);
-            })
-        .exceptionallyCompose(
-            failure ->
-                Failures.is(failure, EtcdError.COMPACTED)
-                    ? run()
-                    : ParkingFuture.failedFuture(failure));
+        .thenCompose(found -> {
+          for (KeyValue kv : found.kvs()) {
+            if (ItemIds.idOf(kv.key()).equals(id) && layout.isItem(kv)) {
+              return delete(kv);
+            }
+          }
+          return found.more()
+              ? search(KeyOrder.afterLast(found.kvs()), revision)
+              : ParkingFuture.completedFuture(false);
+        })
+        .exceptionallyCompose(failure ->
+            Failures.is(failure, EtcdError.COMPACTED)
+                ? run()
+                : ParkingFuture.failedFuture(failure));
   }
 
   private CompletableFuture<Boolean> delete(KeyValue entry) {
@@ -121,11 +118,10 @@ public final class Cancellation {
             .then(Op.delete(entry.key()))
             .then(layout.deleteContent(id, !entry.value().equals(QueueKeys.NEVER_DELIVERED)));
     return Retry.outcome(client, txn::commit, failure -> false)
-        .thenCompose(
-            outcome -> {
-              doubt = outcome.doubt() == null ? doubt : outcome.doubt();
-              return outcome.toFuture();
-            })
+        .thenCompose(outcome -> {
+          doubt = outcome.doubt() == null ? doubt : outcome.doubt();
+          return outcome.toFuture();
+        })
         .thenCompose(done -> done.succeeded() ? ParkingFuture.completedFuture(true) : run());
   }
 

@@ -150,11 +150,10 @@ public final class Producer {
     }
     var unused =
         put.result()
-            .exceptionally(
-                failure -> {
-                  owner.execute(() -> callerLeft(put));
-                  return Optional.empty();
-                });
+            .exceptionally(failure -> {
+              owner.execute(() -> callerLeft(put));
+              return Optional.empty();
+            });
     return put.result();
   }
 
@@ -485,26 +484,24 @@ public final class Producer {
   /** Cancels what was not sent, and deletes the key of this producer after the last response. */
   public CompletableFuture<Void> close() {
     CompletableFuture<Void> cancelled = new ParkingFuture<>();
-    owner.execute(
-        () -> {
-          isClosing = true;
-          items.close();
-          cancelUnsent(() -> cancelled.complete(null));
-          if (state == State.IDLE || isWaiting()) {
-            next();
-          }
-        });
+    owner.execute(() -> {
+      isClosing = true;
+      items.close();
+      cancelUnsent(() -> cancelled.complete(null));
+      if (state == State.IDLE || isWaiting()) {
+        next();
+      }
+    });
     return ParkingFuture.allOf(cancelled, closed);
   }
 
   private void cancelUnsent(Runnable then) {
     List<PendingPut> unsent = pending.stream().filter(put -> !sent.contains(put)).toList();
     unsent.forEach(this::remove);
-    owner.deliver(
-        () -> {
-          unsent.forEach(put -> put.result().cancel(false));
-          then.run();
-        });
+    owner.deliver(() -> {
+      unsent.forEach(put -> put.result().cancel(false));
+      then.run();
+    });
   }
 
   private void finish() {

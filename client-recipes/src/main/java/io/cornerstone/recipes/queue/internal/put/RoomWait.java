@@ -111,15 +111,14 @@ final class RoomWait {
     }
 
     private void changed() {
-      owner.execute(
-          () -> {
-            if (turn.isDone() && !turn.isCompletedExceptionally()) {
-              end();
-            } else if (current == this && !hasChanged) {
-              hasChanged = true;
-              parts.add(owner.schedule(TURN_WAIT, this::end));
-            }
-          });
+      owner.execute(() -> {
+        if (turn.isDone() && !turn.isCompletedExceptionally()) {
+          end();
+        } else if (current == this && !hasChanged) {
+          hasChanged = true;
+          parts.add(owner.schedule(TURN_WAIT, this::end));
+        }
+      });
     }
 
     @Override

@@ -50,10 +50,9 @@ public final class ScanStart {
   public static List<Op> lower(QueueKeys layout, Stream<Bytes> created) {
     Bytes ready = layout.allReady().key();
     return created.filter(key -> key.startsWith(ready)).min(Comparator.naturalOrder()).stream()
-        .<Op>map(
-            least ->
-                Op.when(Compare.value(layout.floor(), Relation.GREATER, least))
-                    .then(Op.put(layout.floor(), least)))
+        .<Op>map(least ->
+            Op.when(Compare.value(layout.floor(), Relation.GREATER, least))
+                .then(Op.put(layout.floor(), least)))
         .toList();
   }
 

@@ -146,11 +146,10 @@ public final class SkippedRangeCheck implements Registration {
   private Optional<Bytes> reported(List<WatchEvent> events) {
     Optional<Bytes> end =
         narrows.getAsBoolean() ? Optional.of(NarrowingWatch.leastKey(events)) : Optional.empty();
-    owner.execute(
-        () -> {
-          end.ifPresent(key -> watchedUntil = Collections.min(List.of(watchedUntil, key)));
-          written(events);
-        });
+    owner.execute(() -> {
+      end.ifPresent(key -> watchedUntil = Collections.min(List.of(watchedUntil, key)));
+      written(events);
+    });
     return end;
   }
 

@@ -56,13 +56,12 @@ final class PayloadRead {
       return ParkingFuture.completedFuture(done);
     }
     return Retry.untilAnswered(client, this::request, shouldAbort)
-        .thenCompose(
-            answer -> {
-              for (int i = 0; i < answer.results().size(); i++) {
-                done.add(won.get(done.size()).with(answer.get(i)));
-              }
-              return readRest();
-            });
+        .thenCompose(answer -> {
+          for (int i = 0; i < answer.results().size(); i++) {
+            done.add(won.get(done.size()).with(answer.get(i)));
+          }
+          return readRest();
+        });
   }
 
   private CompletableFuture<TxnResult> request() {

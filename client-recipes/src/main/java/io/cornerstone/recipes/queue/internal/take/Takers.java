@@ -158,18 +158,17 @@ public final class Takers<T> implements TakerLine.Listener {
 
   /** Cancels all callers. Completes when the keys of this consumer are gone. */
   public CompletableFuture<Void> close() {
-    owner.execute(
-        () -> {
-          isClosing = true;
-          staleKeys.close();
-          for (Caller<?> caller : callers) {
-            owner.deliver(() -> caller.result.cancel(false));
-            closeAfter(caller.result);
-          }
-          callers.clear();
-          closeAfter(all(attempts));
-          advanceUnlessBusy();
-        });
+    owner.execute(() -> {
+      isClosing = true;
+      staleKeys.close();
+      for (Caller<?> caller : callers) {
+        owner.deliver(() -> caller.result.cancel(false));
+        closeAfter(caller.result);
+      }
+      callers.clear();
+      closeAfter(all(attempts));
+      advanceUnlessBusy();
+    });
     return closed.copy();
   }
 
@@ -386,10 +385,9 @@ public final class Takers<T> implements TakerLine.Listener {
     CompletableFuture<Void> given = new ParkingFuture<>();
     // The stages of the caller may block, and may wait for the close.
     var unused = caller.result.thenRun(() -> given.complete(null));
-    owner.deliver(
-        () -> {
-          var unusedToo = caller.give(items).whenComplete((done, failure) -> given.complete(null));
-        });
+    owner.deliver(() -> {
+      var unusedToo = caller.give(items).whenComplete((done, failure) -> given.complete(null));
+    });
     return given;
   }
 

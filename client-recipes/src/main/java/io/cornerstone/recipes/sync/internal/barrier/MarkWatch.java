@@ -95,23 +95,21 @@ final class MarkWatch {
     public void onKeys(Map<Bytes, KeyValue> keys) {
       long seenAt = nextRevision;
       long seen = keys.values().stream().mapToLong(KeyValue::modRevision).findAny().orElse(0);
-      steps.execute(
-          () -> {
-            revision = seenAt;
-            markedAt = seen;
-            completeWaits();
-          });
+      steps.execute(() -> {
+        revision = seenAt;
+        markedAt = seen;
+        completeWaits();
+      });
     }
 
     @Override
     public void onEnded(EtcdException cause) {
-      steps.execute(
-          () -> {
-            if (equals(copy)) {
-              waits.forEach(wait -> wait.result().completeExceptionally(cause));
-              stop();
-            }
-          });
+      steps.execute(() -> {
+        if (equals(copy)) {
+          waits.forEach(wait -> wait.result().completeExceptionally(cause));
+          stop();
+        }
+      });
     }
   }
 }

@@ -124,11 +124,10 @@ final class MemberKey {
               }
               return isSessionOver() || (isUnwanted.getAsBoolean() && !isCreationInDoubt);
             })
-        .thenApply(
-            entry -> {
-              createdAt = ContenderKey.createRevision(entry);
-              return !entry.succeeded() || entry.get(0).count() + 1 >= members;
-            });
+        .thenApply(entry -> {
+          createdAt = ContenderKey.createRevision(entry);
+          return !entry.succeeded() || entry.get(0).count() + 1 >= members;
+        });
   }
 
   /** Writes the tally, and counts the members. */
@@ -196,12 +195,11 @@ final class MemberKey {
                 Compare.modRevision(mark, Relation.EQUAL, markedAt))
             .then(Op.delete(mark));
     return delete(client.txn().when(keyExists()).then(deleteMark).then(deletions()))
-        .handle(
-            (result, refusal) ->
-                refusal == null && result.succeeded()
-                    ? ParkingFuture.completedFuture(
-                        result.nested(0).succeeded() ? Departure.LAST : Departure.NOT_LAST)
-                    : deleteAlone())
+        .handle((result, refusal) ->
+            refusal == null && result.succeeded()
+                ? ParkingFuture.completedFuture(
+                    result.nested(0).succeeded() ? Departure.LAST : Departure.NOT_LAST)
+                : deleteAlone())
         .thenCompose(departure -> departure);
   }
 
@@ -221,12 +219,11 @@ final class MemberKey {
   private CompletableFuture<Departure> deleteAlone() {
     return place
         .remove()
-        .whenComplete(
-            (existed, refusal) -> {
-              if (refusal != null) {
-                RefusedDeletion.repeat(session, place.key(), place::remove);
-              }
-            })
+        .whenComplete((existed, refusal) -> {
+          if (refusal != null) {
+            RefusedDeletion.repeat(session, place.key(), place::remove);
+          }
+        })
         .thenApply(existed -> Departure.UNCONFIRMED);
   }
 
@@ -247,14 +244,13 @@ final class MemberKey {
 
   private CompletableFuture<TxnResult> delete(Txn txn) {
     return send(txn)
-        .thenApply(
-            result -> {
-              if (result.succeeded()) {
-                createdAt = 0;
-                place.deletedByCaller();
-              }
-              return result;
-            });
+        .thenApply(result -> {
+          if (result.succeeded()) {
+            createdAt = 0;
+            place.deletedByCaller();
+          }
+          return result;
+        });
   }
 
   private List<Op> deletions() {

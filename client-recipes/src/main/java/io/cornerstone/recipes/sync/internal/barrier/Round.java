@@ -160,12 +160,11 @@ public final class Round {
 
   private void sessionEnded() {
     entered.completeExceptionally(SessionAccess.get().expired(session));
-    steps.execute(
-        () -> {
-          if (!mustLeave) { // The user need not leave after the loss.
-            markWatch.stop();
-          }
-        });
+    steps.execute(() -> {
+      if (!mustLeave) { // The user need not leave after the loss.
+        markWatch.stop();
+      }
+    });
   }
 
   /**
@@ -173,13 +172,12 @@ public final class Round {
    * entry succeeds instead. Either needs an answer of the cluster, or the end of the session.
    */
   public void withdraw(Throwable reason) {
-    steps.execute(
-        () -> {
-          if (withdrawal == null) {
-            withdrawal = reason;
-            sendWithdrawal(reason);
-          }
-        });
+    steps.execute(() -> {
+      if (withdrawal == null) {
+        withdrawal = reason;
+        sendWithdrawal(reason);
+      }
+    });
   }
 
   private void sendWithdrawal(Throwable reason) {
@@ -301,11 +299,10 @@ public final class Round {
 
   /** Completes when all have left. Call it once, after an entry that has not failed. */
   public CompletableFuture<Void> leave() {
-    steps.execute(
-        () -> {
-          mustLeave = true;
-          deleteKeyIfDue();
-        });
+    steps.execute(() -> {
+      mustLeave = true;
+      deleteKeyIfDue();
+    });
     return left;
   }
 

@@ -67,11 +67,10 @@ public final class Stragglers {
   static CompletableFuture<Void> of(
       Client client, Bytes prefix, long markedAt, CompletableFuture<?> nextMark) {
     Stragglers stragglers = new Stragglers(client, prefix, PAUSE_FIRST, PAUSE_MAX);
-    stragglers.serial.execute(
-        () -> {
-          stragglers.start(markedAt);
-          stragglers.findAfter(nextMark);
-        });
+    stragglers.serial.execute(() -> {
+      stragglers.start(markedAt);
+      stragglers.findAfter(nextMark);
+    });
     return stragglers.gone;
   }
 

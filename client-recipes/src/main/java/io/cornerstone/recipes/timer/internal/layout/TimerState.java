@@ -354,10 +354,9 @@ public record TimerState(
         Bytes head = Bytes.of(Arrays.copyOf(value.toByteArray(), end));
         Function<Fields, TimerState> reader = fields -> read(fields, payload);
         return Fields.decodeVersioned(head, reader)
-            .or(
-                () ->
-                    Fields.decodeVersioned(head, TimerKeys.PAUSED_VERSION, reader)
-                        .filter(TimerState::isPaused));
+            .or(() ->
+                Fields.decodeVersioned(head, TimerKeys.PAUSED_VERSION, reader)
+                    .filter(TimerState::isPaused));
       }
     }
     return Optional.empty();

@@ -120,11 +120,10 @@ class LineViewTest {
   private static List<KeyValue> ofSession(int lease, int count) {
     LeaseId id = new LeaseId(lease);
     return IntStream.rangeClosed(1, count)
-        .mapToObj(
-            i -> {
-              Bytes key = FOLDER.concat(Bytes.of(id.hex() + "-" + (i + 1)));
-              return new KeyValue(key, Bytes.EMPTY, OWN - i, OWN - i, 1, id);
-            })
+        .mapToObj(i -> {
+          Bytes key = FOLDER.concat(Bytes.of(id.hex() + "-" + (i + 1)));
+          return new KeyValue(key, Bytes.EMPTY, OWN - i, OWN - i, 1, id);
+        })
         .toList();
   }
 

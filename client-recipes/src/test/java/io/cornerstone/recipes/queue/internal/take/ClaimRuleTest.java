@@ -129,11 +129,8 @@ class ClaimRuleTest {
     ClaimRule rule = rule(false, 0);
     assertThat(
             Stream.of(2, 2, 0)
-                .map(
-                    free ->
-                        text(
-                            rule.after(
-                                backlog(free, "usual", 1, "whole"), NONE_DELAYED, NOW, NOW))))
+                .map(free ->
+                    text(rule.after(backlog(free, "usual", 1, "whole"), NONE_DELAYED, NOW, NOW))))
         .containsExactly("read after 1", "claim 2", "read after 1");
   }
 }

@@ -225,12 +225,11 @@ final class SimNames {
     Directory copy = new Directory();
     copies.put(target, copy);
     left.getOrDefault(directory, directory.durable)
-        .forEach(
-            (name, child) -> {
-              Target copied = copyAfterPowerLoss(child, left, copies, random);
-              copy.seen.put(name, copied);
-              copy.durable.put(name, copied);
-            });
+        .forEach((name, child) -> {
+          Target copied = copyAfterPowerLoss(child, left, copies, random);
+          copy.seen.put(name, copied);
+          copy.durable.put(name, copied);
+        });
     return copy;
   }
 

@@ -331,23 +331,22 @@ public final class SimNetwork {
       }
       incoming
           .chunk(chunks.next())
-          .whenComplete(
-              (stored, refusal) -> {
-                if (refusal != null) {
-                  result.completeExceptionally(refusal);
-                  return;
-                }
-                deliver(
-                    self,
-                    to,
-                    () ->
-                        transfer(to, incoming, chunks, digest)
-                            .whenComplete((done, failure) -> answer(result, done, failure)),
-                    () -> {
-                      incoming.abort();
-                      lose(result);
-                    });
-              });
+          .whenComplete((stored, refusal) -> {
+            if (refusal != null) {
+              result.completeExceptionally(refusal);
+              return;
+            }
+            deliver(
+                self,
+                to,
+                () ->
+                    transfer(to, incoming, chunks, digest)
+                        .whenComplete((done, failure) -> answer(result, done, failure)),
+                () -> {
+                  incoming.abort();
+                  lose(result);
+                });
+          });
       return result;
     }
 
@@ -396,13 +395,9 @@ public final class SimNetwork {
           () ->
               question
                   .get()
-                  .whenComplete(
-                      (value, failure) ->
-                          deliver(
-                              leader,
-                              self,
-                              () -> answer(result, value, failure),
-                              () -> lose(result))),
+                  .whenComplete((value, failure) ->
+                      deliver(
+                          leader, self, () -> answer(result, value, failure), () -> lose(result))),
           () -> lose(result));
       return result;
     }

@@ -194,13 +194,12 @@ public final class SimScheduler implements Scheduler {
       events.after(
           clock.trueNanos(delay.toNanos()),
           () ->
-              execute(
-                  () -> {
-                    if (!isCancelled[0]) {
-                      timerFirings++;
-                      task.run();
-                    }
-                  }));
+              execute(() -> {
+                if (!isCancelled[0]) {
+                  timerFirings++;
+                  task.run();
+                }
+              }));
       return () -> isCancelled[0] = true;
     }
 
