@@ -65,7 +65,7 @@ class ClosedConnectionHintIT {
   private String failureAfter(byte[] answer, String cause) throws IOException {
     member.close();
     try (ServerSocket listener = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
-      var unused = thread.submit(() -> answerUntilClosed(listener, answer));
+      var _ = thread.submit(() -> answerUntilClosed(listener, answer));
       return awaitFailure(cause);
     }
   }

@@ -46,7 +46,7 @@ class MemberSyncIT {
     one.onPut =
         (request, answer) -> {
           arrived.complete(null);
-          CompletableFuture<Void> unused = release.thenRun(() -> FakeEtcd.answer(request, answer));
+          CompletableFuture<Void> _ = release.thenRun(() -> FakeEtcd.answer(request, answer));
         };
     try (Client client = client()) {
       CompletableFuture<?> put =

@@ -189,7 +189,7 @@ class NullArgumentsTest {
   /** A transaction whose body never ends. */
   private Transaction transaction() {
     CompletableFuture<Transaction> started = new CompletableFuture<>();
-    CompletableFuture<StmResult<Object>> unused =
+    CompletableFuture<StmResult<Object>> _ =
         Stm.of(client)
             .run(transaction -> {
               started.complete(transaction);

@@ -156,7 +156,7 @@ class ObserverIT {
         for (Client client : List.of(first, second)) {
           client.observe(new MicrometerObserver(registry));
           await(client.watch().listen(event -> {}).created());
-          KeepAlive unused = client.leases().keepAlive(new LeaseId(5));
+          KeepAlive _ = client.leases().keepAlive(new LeaseId(5));
         }
         awaitGauges(registry, 2);
       }

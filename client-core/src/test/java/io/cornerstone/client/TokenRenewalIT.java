@@ -246,7 +246,7 @@ class TokenRenewalIT {
 
   private String lastToken() {
     List<String> tokens = tokens();
-    return tokens.get(tokens.size() - 1);
+    return tokens.getLast();
   }
 
   /** The tokens of all requests so far. A login, which may come at any time, has none. */

@@ -23,7 +23,7 @@ class UnconnectedCallIT {
     String endpoint = "http://127.0.0.1:" + FreePorts.one();
     try (Client client =
         Client.connect(config(endpoint).withCredentials(new Credentials("u", "p")))) {
-      var unused = client.kv().get("starts the login");
+      var _ = client.kv().get("starts the login");
       Eventually.holds(() -> client.diagnose().join().endpoints().get(0).failures() > 0);
       assertThatThrownBy(() -> client.kv().withTimeout(SHORT).get("k").join())
           .hasMessageContaining("no login in time")

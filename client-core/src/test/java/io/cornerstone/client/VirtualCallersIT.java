@@ -75,8 +75,8 @@ class VirtualCallersIT {
       try {
         Thread.startVirtualThread(
                 () -> {
-                  var unused = client.kv().put("first", "");
-                  var unusedToo = client.kv().put("second", "");
+                  var _ = client.kv().put("first", "");
+                  var _ = client.kv().put("second", "");
                 })
             .join();
         Eventually.holds(() -> server.puts.get() > 0);

@@ -104,7 +104,7 @@ public class CoordinatedAccess {
   public final <E extends Exception> void run(Duration timeout, CoordinatedHold.Work<E> work)
       throws E, InterruptedException, TimeoutException {
     requireNonNull(work, "work");
-    var unused = call(timeout, returningTrue(work));
+    var _ = call(timeout, returningTrue(work));
   }
 
   /**
@@ -130,7 +130,7 @@ public class CoordinatedAccess {
           ? new IllegalStateException("a wait without a limit has timed out", e)
           : transaction.late(e);
     }
-    var unused = perform(acquisition, returningTrue(work));
+    var _ = perform(acquisition, returningTrue(work));
   }
 
   /**

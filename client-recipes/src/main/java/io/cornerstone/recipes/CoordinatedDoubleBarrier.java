@@ -147,7 +147,7 @@ public final class CoordinatedDoubleBarrier {
           "double barrier " + Printable.of(name) + " was entered already");
     }
     State next = Step.OUTSIDE;
-    try (Registration unused = context.names().claim(name, NameUse.DOUBLE_BARRIER)) {
+    try (Registration _ = context.names().claim(name, NameUse.DOUBLE_BARRIER)) {
       next =
           context
               .waits()

@@ -61,7 +61,7 @@ public final class CoordinatedEntry<T> implements Registration {
                   return kept.closer().get();
                 });
     if (use != NameUse.EPHEMERAL_KEY) {
-      var unused = kept.stored().thenRun(() -> context.names().checkOthers(name, use));
+      var _ = kept.stored().thenRun(() -> context.names().checkOthers(name, use));
     }
     context.waits().settleWrite(kept.stored(), part);
     return new CoordinatedEntry<>(context, part, kept.updater());

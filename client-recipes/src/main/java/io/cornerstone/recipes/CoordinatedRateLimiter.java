@@ -58,7 +58,7 @@ public final class CoordinatedRateLimiter {
   }
 
   private void keepOpen() {
-    var unused = shared.use();
+    var _ = shared.use();
   }
 
   /** Waits for a permit, also through an outage. */

@@ -132,7 +132,7 @@ final class RunOnce {
 
   private boolean isDoneByOthers(Place<Boolean> place, Deadline round, Deadline deadline)
       throws InterruptedException, TimeoutException {
-    try (Registration unused = ClusterLock.mutex(context, OnceRecord.lockName(name)).beginWait()) {
+    try (Registration _ = ClusterLock.mutex(context, OnceRecord.lockName(name)).beginWait()) {
       if (context.waits().await(place.outcome(), round).isPresent()) {
         return true;
       }

@@ -28,7 +28,7 @@ record StandInDelivery<T>(StandInHold hold, T payload, int deliveries) implement
   @Override
   public CompletableFuture<Void> ack(List<Op> results) {
     try {
-      var unused = hold.complete(List.copyOf(results), OWN_OPS);
+      var _ = hold.complete(List.copyOf(results), OWN_OPS);
     } catch (HoldLostException | EtcdException e) {
       return ParkingFuture.failedFuture(e);
     }

@@ -178,7 +178,7 @@ final class StandInHold implements Hold {
   @Override
   public CompletableFuture<LossCause> lost() {
     CompletableFuture<LossCause> lost = new ParkingFuture<>();
-    Registration unused = onLost(lost::complete);
+    Registration _ = onLost(lost::complete);
     return lost;
   }
 
@@ -201,7 +201,7 @@ final class StandInHold implements Hold {
 
   @Override
   public void close() {
-    var unused = release();
+    var _ = release();
   }
 
   @Override

@@ -87,7 +87,7 @@ class BreakpointIT {
 
     private static void awaitExpiry(TestCluster cluster) throws InterruptedException {
       for (TestMember member : cluster.members()) {
-        Fault unused = cluster.faults().clients(member).cut();
+        Fault _ = cluster.faults().clients(member).cut();
       }
       Thread.sleep(WAIT.toMillis());
     }
@@ -100,7 +100,7 @@ class BreakpointIT {
     private OnAnotherServer() {}
 
     public static void main(String[] arguments) throws Exception {
-      try (TestCluster unused = TestCluster.start(IN_JVM);
+      try (TestCluster _ = TestCluster.start(IN_JVM);
           Client client = Client.connect(ClientConfig.DEFAULT.withEndpoints(List.of(arguments)));
           Coordinator coordinator = Coordinator.of(client)) {
         AtomicBoolean seemsHeld = new AtomicBoolean();

@@ -91,7 +91,7 @@ class BurstIT {
   private CountDownLatch putInALoop(Client client, int puts) {
     CountDownLatch ended = new CountDownLatch(puts);
     for (int i = 0; i < puts; i++) {
-      var unused =
+      var _ =
           client
               .kv()
               .put("users/" + i, "active")
@@ -147,7 +147,7 @@ class BurstIT {
     AtomicInteger lost = new AtomicInteger();
     onVirtualThreads(_ -> {
       var lease = client.leases().grantAndKeepAlive(Duration.ofSeconds(10), _ -> {}).join();
-      var unused = lease.ended().thenRun(lost::incrementAndGet);
+      var _ = lease.ended().thenRun(lost::incrementAndGet);
     });
     assertThat(lost).hasValue(0);
     assertAllIsWell();

@@ -148,7 +148,7 @@ class CoordinatorLifecycleIT {
             holds.countDown();
             return mayEnd.join();
           };
-      var unused = threads.submit(() -> coordinator.lock("deaf").call(LONG, deaf));
+      var _ = threads.submit(() -> coordinator.lock("deaf").call(LONG, deaf));
       holds.await();
       coordinator.close();
       assertThat(count("deaf/")).isOne();

@@ -67,7 +67,7 @@ class CoordinatorStopIT {
                         // Each hold has its own watch, so either can be the first to know.
                         for (Hold hold : List.of(outer, inner)) {
                           CompletableFuture<Void> told = new CompletableFuture<>();
-                          var unused = hold.onLost(cause -> told.complete(null));
+                          var _ = hold.onLost(cause -> told.complete(null));
                           told.join();
                         }
                       }
@@ -169,7 +169,7 @@ class CoordinatorStopIT {
   void aLateMarkOfAPeriodIsReplacedAndItsLeaseRevoked() throws Exception {
     CompletableFuture<Void> granted = new CompletableFuture<>();
     CompletableFuture<Void> gate = tap.holdNextAnswer("grant", granted);
-    var unused = granted.thenRun(() -> gate.completeOnTimeout(null, 1100, TimeUnit.MILLISECONDS));
+    var _ = granted.thenRun(() -> gate.completeOnTimeout(null, 1100, TimeUnit.MILLISECONDS));
     CompletableFuture<Long> grants = new CompletableFuture<>();
     CompletableFuture<Long> revocations = new CompletableFuture<>();
     coordinator(WAIT)
@@ -203,7 +203,7 @@ class CoordinatorStopIT {
 
   private static boolean isRefused(Coordinator coordinator) {
     try {
-      var unused = coordinator.queue("probe", Codec.UTF8);
+      var _ = coordinator.queue("probe", Codec.UTF8);
       return false;
     } catch (IllegalStateException e) {
       return true;

@@ -45,7 +45,7 @@ class IdleCostTest {
       this.world = world;
       this.process = world.process("idle");
       this.client = process.connect(world.cluster(1));
-      var unused = client.observe(this);
+      var _ = client.observe(this);
     }
 
     @Override
@@ -118,7 +118,7 @@ class IdleCostTest {
       for (int i = 0; i < count; i++) {
         bench.world.await(coordinator.lock("lock" + i).async().acquire());
         coordinator.schedule("job" + i, Schedule.cron("0 3 * * *", ZoneOffset.UTC), run -> {});
-        var unused = coordinator.queue("queue" + i, Codec.UTF8).onItem(2, item -> {});
+        var _ = coordinator.queue("queue" + i, Codec.UTF8).onItem(2, item -> {});
       }
       bench.checkIdleMinute(TIMERS_OF_A_SESSION + TIMERS_OF_JOBS + TIMERS_OF_PROBES);
     });

@@ -99,7 +99,7 @@ class RecipeObserverSimulationTest {
 
       Hold first = done(world, mutex.acquire());
       assertThat(done(world, mutex.tryAcquire())).isEmpty();
-      var unusedLate = mutex.acquire(MINUTE.plusSeconds(20));
+      var _ = mutex.acquire(MINUTE.plusSeconds(20));
       CompletableFuture<Hold> second = mutex.acquire();
       world.advance(MINUTE.multipliedBy(2).plusSeconds(20));
       done(world, first.release());
@@ -140,8 +140,8 @@ class RecipeObserverSimulationTest {
           Hold leadership = done(world, new Election(client, "e").campaign(session, "me"));
 
           cluster.members().get(0).kill();
-          var unused = lock.release();
-          var unusedToo = leadership.release();
+          var _ = lock.release();
+          var _ = leadership.release();
           world.advance(MINUTE.multipliedBy(2));
 
           assertThat(log.lines)
@@ -161,7 +161,7 @@ class RecipeObserverSimulationTest {
           new WorkQueue<>(SessionKeeper.start(client, MINUTE), "jobs", Codec.BYTES);
       done(world, queue.put(Bytes.EMPTY));
       world.advance(Duration.ofSeconds(45));
-      QueueDepth last = log.depths.get(log.depths.size() - 1);
+      QueueDepth last = log.depths.getLast();
       assertThat(last.waiting()).isEqualTo(1);
       assertThat(last.oldestAge().orElseThrow()).isBetween(Duration.ofSeconds(30), MINUTE);
 
@@ -190,7 +190,7 @@ class RecipeObserverSimulationTest {
           SessionKeeper sessions = SessionKeeper.start(client, MINUTE);
           WorkQueue<Bytes> idle = new WorkQueue<>(sessions, "idle", Codec.BYTES);
           done(world, idle.put(Bytes.EMPTY));
-          var unused = new WorkQueue<>(sessions, "awaited", Codec.BYTES).take();
+          var _ = new WorkQueue<>(sessions, "awaited", Codec.BYTES).take();
           world.advance(MINUTE.multipliedBy(11));
           log.measured.clear();
 
@@ -220,7 +220,7 @@ class RecipeObserverSimulationTest {
           List<WorkQueue<Bytes>> queues = new ArrayList<>();
           for (int i = 0; i < 110; i++) {
             queues.add(new WorkQueue<>(sessions, i < 5 ? "same" : "q" + i, Codec.BYTES));
-            var unused = queues.get(i).tryTake();
+            var _ = queues.get(i).tryTake();
           }
           world.advance(Duration.ofSeconds(5));
           done(world, queues.get(0).closeAsync()); // Others with its name are open.

@@ -95,7 +95,7 @@ class RefusedWatchersIT {
     BlockingQueue<String> received = new LinkedBlockingQueue<>();
     Topic<String> topic = new Topic<>(client, QUEUE, Codec.UTF8);
     long revision = topic.publish("first").get();
-    try (Registration unused = topic.subscribeFrom(revision, (text, at) -> received.add(text));
+    try (Registration _ = topic.subscribeFrom(revision, (text, at) -> received.add(text));
         Cache<String> cache = Cache.open(client, QUEUE, Codec.UTF8)) {
       Polling.await(
           Duration.ofMinutes(1), "a stale cache", () -> cache.state() instanceof CacheState.Stale);

@@ -41,7 +41,7 @@ class ReleaseIT {
       AtomicLong keysAfterInterrupt = new AtomicLong();
       assertThatThrownBy(() ->
               hold.call(() -> {
-                var unused = CompletableFuture.runAsync(hold::release);
+                var _ = CompletableFuture.runAsync(hold::release);
                 try {
                   return get(new CompletableFuture<String>());
                 } finally {
@@ -83,10 +83,10 @@ class ReleaseIT {
     CompletableFuture<Void> gate = new CompletableFuture<>();
     try (Session session = get(Session.open(client))) {
       Hold hold = get(new Mutex(session, "blocked").acquire());
-      var unused = hold.lost().thenRun(gate::join);
+      var _ = hold.lost().thenRun(gate::join);
       assertThatThrownBy(() ->
               hold.call(() -> {
-                var unusedDeletion = client.kv().delete(hold.key());
+                var _ = client.kv().delete(hold.key());
                 return get(new CompletableFuture<String>());
               }))
           .hasCauseInstanceOf(InterruptedException.class);
@@ -100,8 +100,8 @@ class ReleaseIT {
     CompletableFuture<Void> gate = new CompletableFuture<>();
     try (Session session = get(Session.open(client, Duration.ofMinutes(10)))) {
       CompletableFuture<Object> heard = new CompletableFuture<>();
-      var unusedListener = session.onEnded(heard::complete);
-      var unused = session.ended().thenRun(gate::join);
+      var _ = session.onEnded(heard::complete);
+      var _ = session.ended().thenRun(gate::join);
       get(client.leases().revoke(session.leaseId()));
 
       assertThatThrownBy(() -> get(new Mutex(session, "gone").acquire()))
@@ -138,7 +138,7 @@ class ReleaseIT {
           }
         };
     try (SessionKeeper sessions = SessionKeeper.start(client, Duration.ofSeconds(60));
-        Candidate unused = Candidate.start(election, sessions, Bytes.of("broken"), listener)) {
+        Candidate _ = Candidate.start(election, sessions, Bytes.of("broken"), listener)) {
       assertThat(get(ended).isHeld()).isFalse();
     }
   }

@@ -203,7 +203,7 @@ class RoundTripsTest {
     }
 
     void takeTurns(Supplier<CompletableFuture<? extends Hold>> acquire) {
-      var unused =
+      var _ =
           acquire
               .get()
               .thenCompose(hold -> {

@@ -24,6 +24,6 @@ class QuickStartIT {
     assertThat(lines.stream().filter(line -> line.startsWith("bert holds the lock"))).hasSize(3);
     assertThat(lines.stream().filter(line -> line.contains("[watch]") && line.contains("'s job ")))
         .hasSizeGreaterThanOrEqualTo(6);
-    assertThat(lines.get(lines.size() - 1)).startsWith("Done");
+    assertThat(lines.getLast()).startsWith("Done");
   }
 }

@@ -33,7 +33,7 @@ class SharedWorkAppsIT {
 
     public static void main(String[] endpoints) throws InterruptedException {
       ExecutorService threads = Executors.newCachedThreadPool();
-      var unused =
+      var _ =
           threads.submit(() -> {
             PartitionsApp.main(endpoints);
             return null;

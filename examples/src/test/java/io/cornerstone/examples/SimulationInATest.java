@@ -74,7 +74,7 @@ class SimulationInATest {
     }
 
     void writeNext() {
-      var unused =
+      var _ =
           Session.open(client, TTL)
               .thenCompose(session ->
                   new Mutex(session, "locks/invoices")
@@ -95,7 +95,7 @@ class SimulationInATest {
     /** Takes a second. */
     private CompletableFuture<Long> print(long number) {
       CompletableFuture<Long> printed = new CompletableFuture<>();
-      var unused = process.executor().schedule(() -> printed.complete(number), 1, TimeUnit.SECONDS);
+      var _ = process.executor().schedule(() -> printed.complete(number), 1, TimeUnit.SECONDS);
       return printed;
     }
 

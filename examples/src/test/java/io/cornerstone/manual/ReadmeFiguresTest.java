@@ -19,7 +19,7 @@ class ReadmeFiguresTest {
   /** Returns the measure and the last two cells of each row. */
   static List<Object[]> rows() throws IOException {
     return Tables.rowsAfter("README.md", "## Speed").stream()
-        .map(row -> new Object[] {row.get(0), row.get(row.size() - 2), row.get(row.size() - 1)})
+        .map(row -> new Object[] {row.get(0), row.get(row.size() - 2), row.getLast()})
         .toList();
   }
 

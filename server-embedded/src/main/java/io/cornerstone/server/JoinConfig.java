@@ -195,7 +195,7 @@ public final class JoinConfig {
    *     variable: {@code $NAME}, or a text with <code>${NAME}</code> or {@code $(NAME)}
    */
   public JoinConfig withSecret(String secret) {
-    var unused = SecretCertificates.checked(Placeholders.refuse(Check.notNull("secret", secret)));
+    var _ = SecretCertificates.checked(Placeholders.refuse(Check.notNull("secret", secret)));
     return with(copy -> copy.secret = Optional.of(secret));
   }
 

@@ -201,7 +201,7 @@ class DashboardMetricsIT {
         "one active peer", () -> scrape(cluster, last).sum("etcd_network_active_peers") == 1);
     cluster.kill(follower);
     Waits.until("no leader", () -> scrape(cluster, last).sum("etcd_server_has_leader") == 0);
-    var unused = cluster.client(last).putLater("load/x", "y", Duration.ofSeconds(20));
+    var _ = cluster.client(last).putLater("load/x", "y", Duration.ofSeconds(20));
     Waits.until(
         "a proposal waits", () -> scrape(cluster, last).sum("etcd_server_proposals_pending") == 1);
     awaitMore(cluster, last, before, "etcd_server_proposals_failed_total");

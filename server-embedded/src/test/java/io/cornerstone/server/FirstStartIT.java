@@ -178,7 +178,7 @@ class FirstStartIT {
   @Tag("long")
   void aSilentPeerNeitherHidesAnAnswerNorPreventsAStart() throws IOException {
     final int port = cluster.config(0).listeners().peerUrls().get(0).getPort();
-    try (ServerSocket unused = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
+    try (ServerSocket _ = new ServerSocket(port, 50, InetAddress.getLoopbackAddress())) {
       start(1, 2);
       cluster.client(1).put("order", "paid");
       cluster.kill(2);

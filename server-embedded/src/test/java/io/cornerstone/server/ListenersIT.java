@@ -233,7 +233,7 @@ class ListenersIT {
   }
 
   private static void addLearner(ManagedChannel channel, int number) {
-    var unused =
+    var _ =
         ClusterGrpc.newBlockingStub(channel)
             .withDeadlineAfter(10, TimeUnit.SECONDS)
             .memberAdd(

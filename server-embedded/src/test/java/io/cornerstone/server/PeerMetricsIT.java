@@ -81,7 +81,7 @@ class PeerMetricsIT {
 
   private static void rareWork(Cluster cluster, int member) {
     ClientStub client = cluster.client(member);
-    var unused = client.maintenance().defragment(DefragmentRequest.getDefaultInstance());
+    var _ = client.maintenance().defragment(DefragmentRequest.getDefaultInstance());
     var hash = client.maintenance().hash(HashRequest.getDefaultInstance());
     var hashKv = client.maintenance().hashKV(HashKVRequest.newBuilder().setRevision(3).build());
     assertThat(hashKv.getHash()).isNotEqualTo(hash.getHash());

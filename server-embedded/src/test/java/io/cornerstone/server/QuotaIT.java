@@ -76,7 +76,7 @@ class QuotaIT {
   @Test
   void filesThatOnlyASnapshotNeedsDoNotCount() {
     loadTenths(9);
-    try (Engine.View unused = server.member().view().join()) {
+    try (Engine.View _ = server.member().view().join()) {
       deleteAndCompact();
       loadTenths(9);
     }

@@ -32,7 +32,7 @@ class SecretChangeIT {
 
   private ClusterInstance start(JoinConfig settings) {
     started.add(ClusterInstance.start(settings));
-    return started.get(started.size() - 1);
+    return started.getLast();
   }
 
   @Test

@@ -142,7 +142,7 @@ class SharedHeapIT {
           Client client = instance.newClient()) {
         instance.ready().join();
         client.kv().put("k", "v").join();
-        var unusedFirst = client.leases().grantAndKeepAlive(TTL).join();
+        var _ = client.leases().grantAndKeepAlive(TTL).join();
         for (int i = Integer.getInteger("seconds", 3); i > 0; i--) {
           FillsTheHeap.leakForAWhile();
         }

@@ -172,7 +172,7 @@ class StandbyIT {
 
   private Client client(ClusterInstance instance, ClientConfig config) {
     clients.add(instance.newClient(config));
-    return clients.get(clients.size() - 1);
+    return clients.getLast();
   }
 
   private static <T> T get(CompletableFuture<T> future) {

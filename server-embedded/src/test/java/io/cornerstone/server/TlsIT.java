@@ -71,7 +71,7 @@ class TlsIT {
   private static void put(URI url, ChannelCredentials credentials) {
     final ManagedChannel channel = Grpc.newChannelBuilder(url.getAuthority(), credentials).build();
     try {
-      var unused =
+      var _ =
           KVGrpc.newBlockingStub(channel)
               .withDeadlineAfter(20, TimeUnit.SECONDS)
               .put(PutRequest.newBuilder().setKey(ClientStub.bytes("k")).build());

@@ -104,13 +104,13 @@ public final class CornerstoneAutoConfiguration {
       }
       NearMisses.refuse(context); // It may explain a failure below.
       if (context.containsBeanDefinition("cornerstoneClient")) {
-        var unused =
+        var _ =
             properties.awaitCluster() == null
                 ? Clients.configOf(properties, context.getBean(CornerstoneConnectionDetails.class))
                 : context.getBean("cornerstoneClient");
       }
       if (context.containsBeanDefinition("cornerstoneCoordinator")) {
-        var unused = options(properties, context.getEnvironment());
+        var _ = options(properties, context.getEnvironment());
       }
     };
   }

@@ -63,7 +63,7 @@ class ActuatorIT {
           assertThat(health.body()).contains("\"UP\"", cluster.endpoints().get(0));
         });
 
-    var unused = cluster.faults().clients(cluster.member(0)).cut();
+    var _ = cluster.faults().clients(cluster.member(0)).cut();
     assertThat(get("health/cornerstone").body())
         .contains("\"DOWN\"", "\"error\"")
         .doesNotContain("embedded");

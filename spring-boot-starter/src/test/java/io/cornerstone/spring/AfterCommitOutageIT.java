@@ -133,7 +133,7 @@ class AfterCommitOutageIT {
           .run(context -> {
             CoordinatedQueue<String> orders = queue(context, 0);
             orders.put("before");
-            var unused = three.faults().kill(three.awaitLeader());
+            var _ = three.faults().kill(three.awaitLeader());
 
             IntStream.range(0, 10).forEach(i -> commit(context, () -> orders.putAfterCommit("")));
           });
@@ -325,7 +325,7 @@ class AfterCommitOutageIT {
         .run(context -> {
           CoordinatedQueue<String> orders = queue(context, 100);
           orders.put("before");
-          var unused =
+          var _ =
               context
                   .getBean(Client.class)
                   .observe(

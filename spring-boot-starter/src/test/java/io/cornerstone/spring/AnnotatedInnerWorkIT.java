@@ -67,7 +67,7 @@ class AnnotatedInnerWorkIT {
                 .run(
                     Duration.ofSeconds(30),
                     hold -> {
-                      var unused = catchThrowable(() -> call.run(() -> lose(coordinator, hold)));
+                      var _ = catchThrowable(() -> call.run(() -> lose(coordinator, hold)));
                       isInterruptedAfter.put(name, Thread.interrupted());
                     });
     assertThat(catchThrowable(outer)).isInstanceOf(HoldLostException.class);

@@ -99,7 +99,7 @@ class AnnotatedWorkEndIT {
 
     @QueueListener(value = "queue", timeout = "${limit}")
     public void queue(Delivery<String> item) {
-      var unused = work.apply("queue", item);
+      var _ = work.apply("queue", item);
     }
 
     @TimerListener(value = "timer", timeout = "${limit}")
@@ -161,7 +161,7 @@ class AnnotatedWorkEndIT {
     if (loss == Loss.AT_ONCE) {
       client.kv().delete(hold.key()).join();
     }
-    var unused = catchThrowable(new CountDownLatch(1)::await);
+    var _ = catchThrowable(new CountDownLatch(1)::await);
     if (loss == Loss.AFTER_THE_INTERRUPT) {
       CompletableFuture<?> lost = hold.lost();
       client.kv().delete(hold.key()).join();
@@ -173,7 +173,7 @@ class AnnotatedWorkEndIT {
   private void saveProgress(String name) {
     TransactionTemplate separate = new TransactionTemplate(manager);
     separate.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-    var unused =
+    var _ =
         catchThrowable(() ->
             separate.executeWithoutResult(
                 status -> db.update("insert into progress values (?)", name)));
@@ -304,7 +304,7 @@ class AnnotatedWorkEndIT {
 
   private void startAll(ApplicationContext context, boolean isVirtual) throws InterruptedException {
     Coordinator coordinator = context.getBean(Coordinator.class);
-    var unused = coordinator.client().observe(new Meter());
+    var _ = coordinator.client().observe(new Meter());
     coordinator.queue("queue", Codec.UTF8).put("\"7\"");
     coordinator.timers("timer", Codec.UTF8).set("key", Schedule.at(Instant.now()), "\"7\"");
     Contexts.until(() -> coordinator.job("job").status().isPresent());

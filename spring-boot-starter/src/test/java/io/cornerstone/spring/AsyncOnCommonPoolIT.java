@@ -58,7 +58,7 @@ class AsyncOnCommonPoolIT {
           }
         };
     for (int i = 0; i < ForkJoinPool.getCommonPoolParallelism() + 16; i++) {
-      var unused = CompletableFuture.runAsync(foreign, ForkJoinPool.commonPool());
+      var _ = CompletableFuture.runAsync(foreign, ForkJoinPool.commonPool());
     }
     return result.completeOnTimeout(true, 200, TimeUnit.MILLISECONDS);
   }

@@ -88,7 +88,7 @@ class BackgroundIT {
   record EarlyCaller(Work work) implements InitializingBean {
     @Override
     public void afterPropertiesSet() {
-      var unused = work.relay();
+      var _ = work.relay();
     }
   }
 

@@ -194,7 +194,7 @@ class ContextLeakIT {
           return List.of();
         };
 
-    try (Registration unused = queue.startWorker(1, handler)) {
+    try (Registration _ = queue.startWorker(1, handler)) {
       assertAlwaysFinds(
           NOBODY + "[]",
           () -> {
@@ -220,7 +220,7 @@ class ContextLeakIT {
 
     var before = SecurityContextHolder.getContextHolderStrategy();
     SecurityContextHolder.setStrategyName(SecurityContextHolder.MODE_INHERITABLETHREADLOCAL);
-    try (Registration unused = queue.startWorker(1, handler)) {
+    try (Registration _ = queue.startWorker(1, handler)) {
       queue.put("item");
 
       assertThat(List.of(visits.take().found(), visits.take().found())).containsOnly(NOBODY);

@@ -57,7 +57,7 @@ class InterruptedRollbackIT {
             Methods bean = context.getBean(Methods.class);
             Consumer<Runnable> inInnerLock =
                 stop -> {
-                  var unused = catchThrowable(() -> bean.inner(stop));
+                  var _ = catchThrowable(() -> bean.inner(stop));
                 };
             assertThat(book(context, inInnerLock))
                 .isInstanceOf(HoldLostException.class)

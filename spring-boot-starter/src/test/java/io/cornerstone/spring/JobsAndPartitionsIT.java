@@ -122,7 +122,7 @@ class JobsAndPartitionsIT {
   @Test
   @Tag("smoke")
   void aJobHasTheScheduleAndTheRetriesOfItsAnnotation() throws Exception {
-    try (var unused = start(Jobs.class, "invoices.cron=" + LEAP_DAY)) {
+    try (var _ = start(Jobs.class, "invoices.cron=" + LEAP_DAY)) {
       CoordinatedJob job = registered("invoices");
       assertThat(job.status().orElseThrow().nextRun())
           .isEqualTo(Schedule.cron(LEAP_DAY, ZoneId.of("Asia/Tokyo")).next(Instant.now()));
@@ -140,7 +140,7 @@ class JobsAndPartitionsIT {
   @Test
   void aJobThatIsSwitchedOffDoesNotKeepTheJvmAlive() throws Exception {
     Set<Thread> earlier = Thread.getAllStackTraces().keySet();
-    try (var unused = start(SwitchedOff.class)) {
+    try (var _ = start(SwitchedOff.class)) {
       assertThat(Thread.getAllStackTraces().keySet())
           .filteredOn(thread -> !earlier.contains(thread))
           .noneMatch(thread -> thread.getName().equals("cornerstone-keep-alive"));
@@ -164,7 +164,7 @@ class JobsAndPartitionsIT {
   @Test
   void anotherInstanceRepeatsTheRunThatAShutdownCutsOff() throws Exception {
     String dueTime;
-    try (var unused = start(Endless.class, "cornerstone.close-timeout=2s")) {
+    try (var _ = start(Endless.class, "cornerstone.close-timeout=2s")) {
       registered("export").runNow();
       dueTime = events.next();
       other.schedule(
@@ -179,7 +179,7 @@ class JobsAndPartitionsIT {
 
   @Test
   void aShutdownHandsPartitionsOverWithTheirLastCheckpoints() throws Exception {
-    try (var unused = start(Tenants.class, "tenants.count=2")) {
+    try (var _ = start(Tenants.class, "tenants.count=2")) {
       assertThat(List.of(events.next(), events.next()))
           .containsExactlyInAnyOrder("serving 0", "serving 1");
     }

@@ -329,7 +329,7 @@ class KeptLocksIT {
   @Tag("long")
   void aWaitWithoutALimitGetsThatOfTheAnnotation() throws Exception {
     String limit = (String) UnderLock.class.getMethod("timeout").getDefaultValue();
-    try (CoordinatedHold unused = APP.other().lock("busy").acquire(WAIT)) {
+    try (CoordinatedHold _ = APP.other().lock("busy").acquire(WAIT)) {
       assertThatThrownBy(() -> in.writing(() -> own.lock("busy").run(hold -> {})))
           .isInstanceOf(LockTimeoutException.class)
           .hasMessageContaining("within %d s", DurationStyle.detectAndParse(limit).toSeconds());

@@ -22,7 +22,7 @@ class LeaderOnlyIT {
   static class Relay {
     @LeaderOnly("${election:relay}")
     public Optional<Long> run(Callable<?> work) throws Exception {
-      var unused = work.call();
+      var _ = work.call();
       return Optional.of(CurrentHold.get().fencingToken());
     }
   }

@@ -88,7 +88,7 @@ class MetersIT {
             try (Coordinator rival = Coordinator.of(other)) {
               rival.lead("scheduler", hold -> new CountDownLatch(1).await()).awaitLeadership(wait);
               coordinator.lead("scheduler", hold -> new CountDownLatch(1).await());
-              try (CoordinatedHold unused = coordinator.lock("report").acquire(wait)) {
+              try (CoordinatedHold _ = coordinator.lock("report").acquire(wait)) {
                 context.getBean("cornerstoneMeters", MeterBinder.class).bindTo(registry);
 
                 Contexts.until(() -> gauge(registry, "etcd.recipes.held.oldest.age") > 0);

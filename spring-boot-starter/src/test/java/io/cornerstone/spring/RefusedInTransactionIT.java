@@ -212,7 +212,7 @@ class RefusedInTransactionIT {
   @Test
   void aJobWithoutTheAnnotationRefusesToo() throws Exception {
     BlockingQueue<Step<JobRun>> runs = new LinkedBlockingQueue<>();
-    try (var unused = own.schedule("plain", Schedule.onDemand(), run -> runs.remove().run(run))) {
+    try (var _ = own.schedule("plain", Schedule.onDemand(), run -> runs.remove().run(run))) {
       CoordinatedJob job = own.job("plain");
       Contexts.until(() -> job.status().isPresent());
 

@@ -66,7 +66,7 @@ class SelfFormingIT {
           FileSystemUtils.deleteRecursively(temporary);
 
           Contexts.until(() -> {
-            var unused = client.maintenance().defragment("local");
+            var _ = client.maintenance().defragment("local");
             return liveness(context) == LivenessState.BROKEN;
           });
           assertThat(readiness(context)).isEqualTo(ReadinessState.REFUSING_TRAFFIC);

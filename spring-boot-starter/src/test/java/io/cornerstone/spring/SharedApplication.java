@@ -49,8 +49,8 @@ final class SharedApplication implements BeforeAllCallback, AfterAllCallback {
 
   /** Deletes the key of a hold, and waits until its holder knows. Ignores the interrupt. */
   void lose(Hold hold) {
-    var unused = other().client().kv().delete(hold.key()).join();
-    var unusedCause = hold.lost().orTimeout(30, TimeUnit.SECONDS).join();
+    var _ = other().client().kv().delete(hold.key()).join();
+    var _ = hold.lost().orTimeout(30, TimeUnit.SECONDS).join();
   }
 
   Coordinator other() {

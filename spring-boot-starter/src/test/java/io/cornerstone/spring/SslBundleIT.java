@@ -168,7 +168,7 @@ class SslBundleIT {
         .and("cornerstone.ssl.server-name=other.test")
         .applyTo(environment);
     try (Client client = Clients.connect(Binder.get(environment))) {
-      var unused = client.kv().withTimeout(Duration.ofSeconds(30)).get("a");
+      var _ = client.kv().withTimeout(Duration.ofSeconds(30)).get("a");
       Contexts.until(() ->
           client
               .diagnose()
@@ -218,7 +218,7 @@ class SslBundleIT {
               "spring.ssl.bundle.pem.etcd." + setting)
           .applyTo(environment);
       try (Client client = Clients.connect(Binder.get(environment))) {
-        var unused = client.kv().get("a");
+        var _ = client.kv().get("a");
         try (SSLSocket socket = (SSLSocket) server.accept()) {
           socket.startHandshake();
           return socket.getSession();

@@ -160,7 +160,7 @@ class StarterPromisesIT {
 
     @TimerListener(value = "t", deliveriesMax = "1")
     public void remind(TimerRun<String> timer) {
-      var unused = timer.payload();
+      var _ = timer.payload();
     }
   }
 

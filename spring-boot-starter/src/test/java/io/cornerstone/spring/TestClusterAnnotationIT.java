@@ -55,7 +55,7 @@ class TestClusterAnnotationIT {
     void endsTheFaultsOfEachTest(
         @Autowired TestCluster cluster, @Autowired Faults faults, @Autowired Client client) {
       client.kv().withTimeout(Duration.ofSeconds(30)).put("a", "b").join();
-      var unused = faults.clients(cluster.member(0)).cut();
+      var _ = faults.clients(cluster.member(0)).cut();
       assertThatThrownBy(() -> client.kv().withTimeout(Duration.ofMillis(100)).get("a").join())
           .hasCauseInstanceOf(EtcdException.class);
     }

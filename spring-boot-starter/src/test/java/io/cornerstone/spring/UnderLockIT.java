@@ -174,7 +174,7 @@ class UnderLockIT {
           Coordinator coordinator = context.getBean(Coordinator.class);
           Callable<String> work =
               () -> {
-                var unused =
+                var _ =
                     coordinator
                         .client()
                         .leases()

@@ -148,7 +148,7 @@ class WorkContextIT {
   void aFutureOrMonoRunsAsItsCallerWasAtTheCall() throws Exception {
     CompletableFuture<String> first;
     CompletableFuture<String> second;
-    try (CoordinatedHold unused = APP.other().lock("a").acquire(Duration.ofSeconds(60))) {
+    try (CoordinatedHold _ = APP.other().lock("a").acquire(Duration.ofSeconds(60))) {
       first = as("anna", () -> whoUnder("a"));
       second = as("bert", () -> whoUnder("a"));
     }
@@ -185,9 +185,9 @@ class WorkContextIT {
   void theStagesOfALostFutureRunOnThePool() throws Exception {
     CompletableFuture<String> running = new CompletableFuture<>();
     CompletableFuture<String> thread = new CompletableFuture<>();
-    var unusedStage =
+    var _ =
         running.whenComplete((value, failure) -> thread.complete(Thread.currentThread().getName()));
-    var unusedCall = work.future("g", () -> running);
+    var _ = work.future("g", () -> running);
     Contexts.until(() -> running.getNumberOfDependents() > 1);
 
     APP.other().client().kv().delete(KeyRange.prefix("g/")).join();
@@ -204,7 +204,7 @@ class WorkContextIT {
           return CompletableFuture.supplyAsync(() -> count + "/" + inside.decrementAndGet());
         };
     List<CompletableFuture<String>> calls = new ArrayList<>();
-    try (CoordinatedHold unused = APP.other().lock("b").acquire(Duration.ofSeconds(60))) {
+    try (CoordinatedHold _ = APP.other().lock("b").acquire(Duration.ofSeconds(60))) {
       for (int i = 0; i < 1_100; i++) {
         calls.add(work.future("b", alone));
       }
@@ -278,7 +278,7 @@ class WorkContextIT {
           return true;
         });
     Contexts.until(() -> work.asLeader().isPresent());
-    try (Registration unused = CurrentHold.set(StandIn.create().withFencingToken(7).hold())) {
+    try (Registration _ = CurrentHold.set(StandIn.create().withFencingToken(7).hold())) {
       assertThat(CurrentHold.get("any").fencingToken()).isEqualTo(7);
     }
   }

@@ -54,7 +54,7 @@ public class CornerstoneRecipes implements RecipeClient {
     this.coordinator = coordinator;
     this.client = coordinator.client();
     CompletableFuture<Session> opened = new CompletableFuture<>();
-    try (Registration unused = coordinator.sessions().onSession(opened::complete)) {
+    try (Registration _ = coordinator.sessions().onSession(opened::complete)) {
       opened.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
   }
@@ -244,7 +244,7 @@ public class CornerstoneRecipes implements RecipeClient {
   public Step follow(String name, Runnable onChange) {
     Cache<Bytes> cache = Cache.open(client, name + "/", Codec.BYTES);
     cache.ready().join();
-    AutoCloseable unused = cache.listen(changes -> changes.forEach(change -> onChange.run()));
+    AutoCloseable _ = cache.listen(changes -> changes.forEach(change -> onChange.run()));
     return cache::close;
   }
 

@@ -38,7 +38,7 @@ final class FollowerLoad {
     Stopwatch watch = Stopwatch.start();
     Members.Member first = writer.join(nextValue());
     for (int i = 1; i < count; i++) {
-      Members.Member unused = writer.join(nextValue());
+      Members.Member _ = writer.join(nextValue());
     }
     awaitReports(1);
     double perSecond = count / watch.seconds();
@@ -54,7 +54,7 @@ final class FollowerLoad {
     Duration half = time.dividedBy(2);
     writer.write(name, keys, nextValue());
     double startMillis = medianMillis(half, () -> reader.follow(name, () -> {}).run());
-    Step unused = reader.follow(name, reports::release);
+    Step _ = reader.follow(name, reports::release);
     return rateAndMedian(
         keys * 1_000 / startMillis,
         medianMillis(half, () -> change(value -> writer.set(name + "/0", value), 1)));

@@ -39,7 +39,7 @@ final class PartitionLoad implements AutoCloseable {
     this.endpoint = endpoint;
     this.count = count;
     for (int i = 0; i < instanceCount; i++) {
-      var unused = join();
+      var _ = join();
     }
   }
 

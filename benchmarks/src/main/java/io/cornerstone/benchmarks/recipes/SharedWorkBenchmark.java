@@ -66,7 +66,7 @@ public final class SharedWorkBenchmark {
 
   private static void moves(String endpoint, int rounds) {
     try (PartitionLoad load = new PartitionLoad(endpoint, 1_024, 8)) {
-      var unused = load.round();
+      var _ = load.round();
       List<PartitionLoad.Round> results = Stream.generate(load::round).limit(rounds).toList();
       slowest("partitions, slowest orderly leave", results, PartitionLoad.Round::leaveSeconds);
       slowest("partitions, slowest join", results, PartitionLoad.Round::joinSeconds);

@@ -99,7 +99,7 @@ public final class TimerLoad {
   }
 
   private static double rate(List<Double> delays) {
-    return (delays.size() - 1) / (delays.get(delays.size() - 1) - delays.get(0));
+    return (delays.size() - 1) / (delays.getLast() - delays.get(0));
   }
 
   private static Instant now() {

@@ -111,7 +111,7 @@ public final class SrvDiscovery {
       while (!isOwn && (name.equals(self) || members.containsKey(name))) {
         name = Integer.toString(others++);
       }
-      members.computeIfAbsent(name, unused -> new ArrayList<>()).add(url);
+      members.computeIfAbsent(name, _ -> new ArrayList<>()).add(url);
     }
     if (!members.containsKey(self)) {
       throw new IOException(

@@ -45,7 +45,7 @@ final class V3Registry implements Registry {
             .setKey(ByteString.copyFromUtf8(key))
             .setValue(ByteString.copyFromUtf8(member))
             .build();
-    var unused = client.call(kv -> kv.put(put));
+    var _ = client.call(kv -> kv.put(put));
   }
 
   private ByteString below(String name) {

@@ -97,7 +97,7 @@ public final class UrlParser {
                 ? "member " + name + " is listed twice with " + url
                 : "members " + owner + " and " + name + " have the same URL " + url);
       }
-      members.computeIfAbsent(name, unused -> new ArrayList<>()).add(url);
+      members.computeIfAbsent(name, _ -> new ArrayList<>()).add(url);
     }
     if (members.isEmpty()) {
       throw new BadValueException("must list at least one member, as name=http://host:port");

@@ -68,7 +68,7 @@ final class Dialer {
 
   /** Looks the endpoint up, so that the first connection too has addresses to fall back on. */
   void prepare(EventLoop loop) {
-    final Future<?> unused = addresses(loop);
+    final Future<?> _ = addresses(loop);
   }
 
   /** Closes a socket that {@link #dial} has opened if the endpoint does not serve it. */

@@ -35,7 +35,7 @@ final class FirstAnswer extends ChannelDuplexHandler {
   @Override
   public void write(ChannelHandlerContext context, Object bytes, ChannelPromise promise) {
     final boolean isAwaited = timer != null || (bytes instanceof ByteBuf first && greets(first));
-    var unused = context.write(bytes, promise);
+    var _ = context.write(bytes, promise);
     if (!isAwaited) {
       context.pipeline().remove(this);
     } else if (timer == null) {
@@ -70,6 +70,6 @@ final class FirstAnswer extends ChannelDuplexHandler {
   private void expire(ChannelHandlerContext context, long millis) {
     deadline.missed();
     onSilence.accept(new IOException("no answer in the handshake for " + millis + " ms"));
-    var unused = context.close();
+    var _ = context.close();
   }
 }

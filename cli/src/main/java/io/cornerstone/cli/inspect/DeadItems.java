@@ -72,9 +72,7 @@ public final class DeadItems implements Letters {
     List<DeadItem> letters = new ArrayList<>();
     reads.forEach(read -> await(read).ifPresent(letters::add));
     Optional<String> next =
-        found.more()
-            ? Optional.of(found.kvs().get(found.kvs().size() - 1).key().hex())
-            : Optional.empty();
+        found.more() ? Optional.of(found.kvs().getLast().key().hex()) : Optional.empty();
     return new Page<>(List.copyOf(letters), next, List.of());
   }
 
@@ -127,7 +125,7 @@ public final class DeadItems implements Letters {
       while (!page.isEmpty()) {
         page.stream().map(one -> limited(letters.delete(one), 1)).toList().forEach(Reads::await);
         count += page.size();
-        page = await(letters.after(page.get(page.size() - 1).itemId(), DeadLetters.LIST_MAX));
+        page = await(letters.after(page.getLast().itemId(), DeadLetters.LIST_MAX));
       }
       return count;
     });

@@ -90,9 +90,7 @@ public final class DelayedItems {
       }
     }
     Optional<String> next =
-        found.more()
-            ? Optional.of(found.kvs().get(found.kvs().size() - 1).key().hex())
-            : Optional.empty();
+        found.more() ? Optional.of(found.kvs().getLast().key().hex()) : Optional.empty();
     return new Page<>(
         reads.stream().flatMap(read -> await(read).stream()).toList(), next, List.of());
   }

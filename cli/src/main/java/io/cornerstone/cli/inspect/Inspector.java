@@ -322,7 +322,7 @@ public final class Inspector {
             isWhole.complete(false);
           }
         };
-    try (Watcher unused = client.watch().range(keys).from(revision + 1).listen(counter)) {
+    try (Watcher _ = client.watch().range(keys).from(revision + 1).listen(counter)) {
       if (!await(isWhole.completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS))) {
         throw new IllegalStateException("the cluster has ended the watch of " + queue);
       }
@@ -374,7 +374,7 @@ public final class Inspector {
             .handle((done, failure) -> session)
             .thenCompose(Session::closeAsync)
             .thenCompose(closed -> asked);
-    var unused = result.whenComplete((done, failure) -> asked.cancel(true));
+    var _ = result.whenComplete((done, failure) -> asked.cancel(true));
     return result;
   }
 }

@@ -102,7 +102,7 @@ final class Reads {
     if (!page.more() || pagesLeft == 0) {
       return CompletableFuture.completedFuture(keys);
     }
-    Bytes from = next(range, page.kvs().get(page.kvs().size() - 1).key());
+    Bytes from = next(range, page.kvs().getLast().key());
     if (from.compareTo(range.rangeEnd()) >= 0) {
       return CompletableFuture.completedFuture(keys);
     }

@@ -133,7 +133,7 @@ final class Scan {
       position = null;
       return;
     }
-    Bytes last = page.kvs().get(page.kvs().size() - 1).key();
+    Bytes last = page.kvs().getLast().key();
     if (!keys.isEmpty() || isHistory(last) || search.isThorough() || page.count() <= SMALL_STORE) {
       runStart = null;
       moveTo(pastKnownKeys(last, keys));

@@ -193,7 +193,7 @@ public final class TimerList implements Letters {
       for (CompletableFuture<Boolean> changed : page.stream().map(change).toList()) {
         count += await(changed) ? 1 : 0;
       }
-      page = await(store.deadLetters("", page.get(page.size() - 1).key(), TimerStore.PAGE_MAX));
+      page = await(store.deadLetters("", page.getLast().key(), TimerStore.PAGE_MAX));
     }
     return count;
   }

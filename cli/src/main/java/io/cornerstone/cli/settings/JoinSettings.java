@@ -112,7 +112,7 @@ public final class JoinSettings {
       throw new BadUsageException(
           values.source(JoinFlags.RESTORE_SNAPSHOT) + " needs --snapshot-dir");
     }
-    var unused = withoutSecretFile(values);
+    var _ = withoutSecretFile(values);
   }
 
   private static void checkSecret(FlagValues values, Flag<String> text, Flag<String> file) {

@@ -75,7 +75,7 @@ final class BasicLogins {
     if (known != null) {
       return known;
     }
-    var unused =
+    var _ =
         LocalCall.run(host, AuthGrpc.getAuthenticateMethod(), credentials, "")
             .whenComplete((response, failure) -> {
               if (failure == null) {

@@ -87,7 +87,7 @@ final class KeysEndpoint {
     if (status.leader() == status.memberId()
         && member.alarms().isEmpty()
         && isExpiring.compareAndSet(false, true)) {
-      var unused =
+      var _ =
           CompletableFuture.supplyAsync(this::due, reader)
               .thenCompose(this::remove)
               .whenComplete((count, failure) -> {

@@ -51,7 +51,7 @@ final class LocalCall<Q, R> extends ServerCall<Q, R> {
       Listener<Q> listener = definition.getServerCallHandler().startCall(call, headers);
       listener.onMessage(request);
       listener.onHalfClose();
-      var unused = call.result.whenComplete((done, failure) -> listener.onComplete());
+      var _ = call.result.whenComplete((done, failure) -> listener.onComplete());
     });
     return call.result;
   }

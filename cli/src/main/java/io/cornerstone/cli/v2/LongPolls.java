@@ -115,7 +115,7 @@ final class LongPolls {
   private void serveAll() {
     isAwake.set(false);
     try {
-      var unused =
+      var _ =
           StoreView.read(
               member,
               view -> {

@@ -151,7 +151,7 @@ public final class V2Api implements HttpExtension {
       replies.fail(call, new V2Exception(V2Error.INTERNAL, noRoom));
       return;
     }
-    var unused =
+    var _ =
         CompletableFuture.completedFuture(call.header("Authorization"))
             .thenCompose(this::identify)
             .thenCompose(caller -> handler.handle(call, caller))
@@ -198,7 +198,7 @@ public final class V2Api implements HttpExtension {
     stats.observeLeader();
     keys.wake();
     keys.expire();
-    var unused = timer.schedule(TICK, this::tick);
+    var _ = timer.schedule(TICK, this::tick);
   }
 
   /** The watch only signals changes, so it can start again anywhere after a compaction. */

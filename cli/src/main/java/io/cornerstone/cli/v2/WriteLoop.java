@@ -207,7 +207,7 @@ final class WriteLoop {
   private boolean propose(TxnRequest txn, Caller caller) {
     RaftStatus before = member.raftStatus();
     CompletableFuture<Boolean> result = send(txn, caller);
-    var unused = result.whenComplete((done, failure) -> wake());
+    var _ = result.whenComplete((done, failure) -> wake());
     long sinceNanos = clock.monotonicNanos();
     while (!result.isDone()) {
       RaftStatus now = member.raftStatus();
@@ -233,7 +233,7 @@ final class WriteLoop {
 
   private void awaitSignal(long nanosMax) {
     try {
-      var unused = signal.tryAcquire(nanosMax, TimeUnit.NANOSECONDS);
+      var _ = signal.tryAcquire(nanosMax, TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new RefusedException(EtcdError.STOPPED);

@@ -29,7 +29,7 @@ class LongRecipeNameIT {
       try (Client client = Client.connect(endpoint);
           Coordinator coordinator = Coordinator.of(client)) {
         for (int i = 0; i < 20; i++) {
-          var unused = coordinator.lock("locks/" + i).acquire(Duration.ofSeconds(30));
+          var _ = coordinator.lock("locks/" + i).acquire(Duration.ofSeconds(30));
         }
         coordinator.queue("q".repeat(100_000), Codec.UTF8).put("item");
         coordinator.queue("reports", Codec.UTF8).put("item");
@@ -57,9 +57,9 @@ class LongRecipeNameIT {
       String endpoint = server.clientUrls().get(0).toString();
       try (Client client = Client.connect(endpoint);
           Coordinator coordinator = Coordinator.of(client)) {
-        var unusedHold = coordinator.lock("report").acquire(Duration.ofSeconds(30));
+        var _ = coordinator.lock("report").acquire(Duration.ofSeconds(30));
         coordinator.queue(name, Codec.UTF8).put("item");
-        var unusedItem = coordinator.queue(name, Codec.UTF8).take();
+        var _ = coordinator.queue(name, Codec.UTF8).take();
         String recipes = "--command-timeout=30s --endpoints=" + endpoint + " recipes ";
 
         for (String command : List.of("sessions", "show report")) {

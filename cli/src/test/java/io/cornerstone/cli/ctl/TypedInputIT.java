@@ -95,7 +95,7 @@ class TypedInputIT {
               "ETCDCTL_USER",
               "root:secret");
       try (Client client = Client.connect(ClientConfig.fromEnvironment(variables))) {
-        var unused = client.kv().withTimeout(Duration.ofSeconds(60)).get("k");
+        var _ = client.kv().withTimeout(Duration.ofSeconds(60)).get("k");
         try (Socket connection = listener.accept()) {
           assertThat(connection.getInputStream().read()).as("a TLS handshake").isEqualTo(0x16);
         }

@@ -62,7 +62,7 @@ class ProgressTest {
 
   @Test
   void aTimerIsOverdueSoonerThanAnItemAndOnlyIfAHandlerExists() {
-    var unused = item("a", "0", false, 61);
+    var _ = item("a", "0", false, 61);
     participants.add(Samples.participant(1, Role.MEMBER, "producer"));
     assertThat(problems(true)).isEmpty();
 
@@ -70,7 +70,7 @@ class ProgressTest {
     assertThat(problems(true)).containsExactly("OVERDUE no handler is busy");
     assertThat(problems(false)).isEmpty();
 
-    var unusedOlder = item("b", "0", false, 301);
+    var _ = item("b", "0", false, 301);
     assertThat(problems(false)).containsExactly("OVERDUE no handler is busy");
   }
 
@@ -105,7 +105,7 @@ class ProgressTest {
     for (int i = 0; i < 14; i++) {
       runs(1 + i / 2, item("k" + i, "01", true, 7_200));
     }
-    var unused = item("waits", "0", false, 3_600);
+    var _ = item("waits", "0", false, 3_600);
 
     assertThat(problems(false))
         .singleElement()
@@ -124,7 +124,7 @@ class ProgressTest {
 
   @Test
   void anItemIsASuspectAfterTwoDeathsInARow() {
-    var unused =
+    var _ =
         List.of(
             item("died-once", "01", false, 1),
             item("died-once-and-runs", "002", true, 1),

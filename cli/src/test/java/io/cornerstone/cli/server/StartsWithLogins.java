@@ -131,7 +131,7 @@ final class StartsWithLogins {
   private void runningProxy() throws IOException {
     String login = "root:hunter2@";
     try (EmbeddedServer server = EmbeddedServer.start(ServerConfig.DEFAULT);
-        GrpcProxy unused =
+        GrpcProxy _ =
             GrpcProxy.start(
                 proxy("http://" + login + server.clientUrls().get(0).getAuthority())
                     .withListenAddress(login + "127.0.0.1:0")
@@ -147,7 +147,7 @@ final class StartsWithLogins {
   private void advertisingMember() throws IOException {
     member.members = List.of("http://root:hunter2@127.0.0.1");
     ProxyConfig config = proxy(member.endpoint()).withEndpointSyncInterval(Duration.ofSeconds(1));
-    try (GrpcProxy unused = GrpcProxy.start(config)) {
+    try (GrpcProxy _ = GrpcProxy.start(config)) {
       awaitLog("announces an invalid address");
     }
     print("the URL of a member");

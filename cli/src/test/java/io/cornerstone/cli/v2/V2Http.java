@@ -61,7 +61,7 @@ public record V2Http(URI url, String credentials) {
 
   /** Waits until the server is ready. */
   public static V2Http of(EmbeddedServer server) {
-    var unused = Waits.get(server.ready().thenApply(done -> true), TIMEOUT);
+    var _ = Waits.get(server.ready().thenApply(done -> true), TIMEOUT);
     return new V2Http(server.clientUrls().get(0), "");
   }
 

@@ -206,7 +206,7 @@ class V2ServerIT {
   @Test
   void aStreamThatIsNotReadEndsWhenItLeavesTheWindow() throws IOException {
     try (EmbeddedServer server = V2Api.start(ServerConfig.DEFAULT);
-        Socket unused = poll(V2Http.of(server), "/k?wait=true&stream=true")) {
+        Socket _ = poll(V2Http.of(server), "/k?wait=true&stream=true")) {
       V2Http http = V2Http.of(server);
       // More than the buffers of the sockets can hold.
       IntStream.range(0, 40).forEach(i -> http.ok("PUT /k noValueOnSuccess=true&value=" + LARGE));

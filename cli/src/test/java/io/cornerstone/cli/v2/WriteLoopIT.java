@@ -49,7 +49,7 @@ class WriteLoopIT {
 
   @BeforeEach
   void awaitServer() {
-    var unused = Waits.get(server.ready().thenApply(done -> true), V2Http.TIMEOUT);
+    var _ = Waits.get(server.ready().thenApply(done -> true), V2Http.TIMEOUT);
   }
 
   @AfterEach

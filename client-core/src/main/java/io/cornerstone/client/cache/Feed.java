@@ -172,7 +172,7 @@ final class Feed {
     /** Ends the watcher, so that a list follows its last call. */
     private void abandon(Throwable cause) {
       abandoned = cause;
-      CompletableFuture<Void> unused = own.thenAccept(Watcher::close);
+      CompletableFuture<Void> _ = own.thenAccept(Watcher::close);
     }
 
     @Override

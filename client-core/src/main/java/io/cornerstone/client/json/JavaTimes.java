@@ -121,7 +121,7 @@ final class JavaTimes {
       return OffsetTime.parse(text);
     }
     return json instanceof List<?> list
-        ? time(list.subList(0, list.size() - 1)).atOffset(offset(list.get(list.size() - 1)))
+        ? time(list.subList(0, list.size() - 1)).atOffset(offset(list.getLast()))
         : time(field(json, "time")).atOffset(offset(field(json, "offset")));
   }
 

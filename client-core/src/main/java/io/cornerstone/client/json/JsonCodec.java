@@ -68,7 +68,7 @@ final class JsonCodec<T> implements Codec<T> {
 
   private void requireReadable(Bytes json) {
     try {
-      var unused = decode(json);
+      var _ = decode(json);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "cannot write "

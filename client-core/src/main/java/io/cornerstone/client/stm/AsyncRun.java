@@ -24,7 +24,7 @@ record AsyncRun<T>(
    */
   <R> CompletableFuture<R> start(Function<StmResult<T>, R> report) {
     MailboxFuture<R> result = new MailboxFuture<>(run.mailbox());
-    var unused = result.whenComplete((value, failure) -> run.close());
+    var _ = result.whenComplete((value, failure) -> run.close());
     run.mailbox().deliver(result, () -> attempt(result, report));
     return result;
   }
@@ -80,6 +80,6 @@ record AsyncRun<T>(
             result.completeExceptionally(Completions.unwrap(e));
           }
         };
-    var unused = step.whenComplete((value, failure) -> run.mailbox().deliver(result, delivery));
+    var _ = step.whenComplete((value, failure) -> run.mailbox().deliver(result, delivery));
   }
 }

@@ -68,7 +68,7 @@ record BlockingRun<T, E extends Exception>(CallPosition position, Stm.Body<T, E>
 
   private T runBody(OpenBody open) throws E, InterruptedException {
     BlockingTransaction transaction = new BlockingTransaction(open.attempt());
-    try (Registration unused = open.enter(BlockingRun.class)) {
+    try (Registration _ = open.enter(BlockingRun.class)) {
       return body.call(transaction);
     } finally {
       open.end();

@@ -112,7 +112,7 @@ public final class BlockingTransaction {
   /** Throws if a read was interrupted, even if the body has caught that. */
   void requireNoInterruptedRead() throws InterruptedException {
     if (wasInterrupted) {
-      boolean unused = Thread.interrupted();
+      boolean _ = Thread.interrupted();
       throw new InterruptedException("interrupted during a read; nothing was written");
     }
   }

@@ -80,7 +80,7 @@ final class GuardedRead<T> {
     } else if (sent < guard.attemptsMax()) {
       guard.pausing().execute(() -> attempt(this::send));
     } else if (range != null && at < received) {
-      CompletableFuture<Void> unused =
+      CompletableFuture<Void> _ =
           guard.isRestored(range, received).thenAccept(isRestored -> confirmed(isRestored, at));
     } else {
       confirmed(false, at);

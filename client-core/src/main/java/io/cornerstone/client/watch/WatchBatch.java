@@ -20,6 +20,6 @@ public record WatchBatch(Header header, List<WatchEvent> events) {
 
   /** The last revision in the batch. All events up to it have been delivered. */
   public long revision() {
-    return events.get(events.size() - 1).modRevision();
+    return events.getLast().modRevision();
   }
 }

@@ -197,7 +197,7 @@ final class WatchSubscription implements Flow.Subscription {
     }
 
     void close() {
-      CompletableFuture<Void> unused = watcher.thenAccept(Watcher::close);
+      CompletableFuture<Void> _ = watcher.thenAccept(Watcher::close);
     }
   }
 }

@@ -38,7 +38,7 @@ public final class LeaseWork {
     synchronized (this) {
       running.add(piece);
     }
-    var unused = ended.thenRun(() -> remove(piece));
+    var _ = ended.thenRun(() -> remove(piece));
   }
 
   private synchronized void remove(Piece piece) {
@@ -57,7 +57,7 @@ public final class LeaseWork {
             of(lease).stream().map(Piece::ended).toArray(CompletableFuture<?>[]::new));
     if (!stopped.isDone()) {
       Registration limit = environment.after(margin(lease), () -> stopped.complete(null));
-      var unused = stopped.thenRun(limit::close);
+      var _ = stopped.thenRun(limit::close);
     }
     return stopped;
   }

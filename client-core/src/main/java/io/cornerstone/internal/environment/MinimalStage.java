@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class MinimalStage<T extends @Nullable Object> extends CompletableFuture<T> {
   static <T extends @Nullable Object> CompletionStage<T> following(CompletionStage<T> source) {
     MinimalStage<T> stage = new MinimalStage<>();
-    var unused = source.whenComplete(stage::settle);
+    var _ = source.whenComplete(stage::settle);
     return stage;
   }
 
@@ -39,7 +39,7 @@ final class MinimalStage<T extends @Nullable Object> extends CompletableFuture<T
   @Override
   public CompletableFuture<T> toCompletableFuture() {
     CompletableFuture<T> future = new ParkingFuture<>();
-    var unused =
+    var _ =
         copy() // A copy wraps a failure in a CompletionException.
             .whenComplete((value, failure) -> {
               if (failure == null) {

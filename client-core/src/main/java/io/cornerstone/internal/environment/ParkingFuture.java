@@ -69,7 +69,7 @@ public class ParkingFuture<T> extends CompletableFuture<T> {
       return stage.toCompletableFuture();
     } catch (UnsupportedOperationException refused) {
       CompletableFuture<U> future = new ParkingFuture<>();
-      var unused =
+      var _ =
           stage.whenComplete((value, failure) -> {
             if (failure == null) {
               future.complete(value);

@@ -137,7 +137,7 @@ public class WaiterFuture<T> extends ParkingFuture<T> {
       environment.noteWait();
     }
     Waiter waiting = new Waiter();
-    CompletableFuture<Boolean> unused = handle((value, failure) -> waiting.next.complete(NOTHING));
+    CompletableFuture<Boolean> _ = handle((value, failure) -> waiting.next.complete(NOTHING));
     waiter = waiting;
     Runnable task = dispatched;
     if (task != null && !hasStageOfUser()) {

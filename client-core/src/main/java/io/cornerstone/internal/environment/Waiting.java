@@ -121,7 +121,7 @@ public final class Waiting {
     }
     Latch latch = new Latch(timeoutNanos);
     CompletableFuture<Boolean> left = new CompletableFuture<>();
-    var unused = CompletableFuture.anyOf(left, future).whenComplete((any, e) -> latch.open());
+    var _ = CompletableFuture.anyOf(left, future).whenComplete((any, e) -> latch.open());
     try {
       blockWithSpareThread(latch);
       if (!latch.hasBlocked) {
@@ -187,7 +187,7 @@ public final class Waiting {
         if (timeoutNanos == FOREVER) {
           done.await();
         } else {
-          boolean unused = done.await(timeoutNanos, TimeUnit.NANOSECONDS);
+          boolean _ = done.await(timeoutNanos, TimeUnit.NANOSECONDS);
         }
       } catch (InterruptedException e) {
         wasInterrupted = true;

@@ -17,6 +17,6 @@ public final class KeyOrder {
 
   /** The successor of the last key of a page, which must not be empty. */
   public static Bytes afterLast(List<KeyValue> page) {
-    return successor(page.get(page.size() - 1).key());
+    return successor(page.getLast().key());
   }
 }

@@ -156,7 +156,7 @@ public final class PacedRead implements Registration {
 
   private void send(Runnable endTurn) {
     long sentAt = environment.nanos();
-    var unused =
+    var _ =
         request()
             .whenCompleteAsync(
                 (page, failure) -> {

@@ -22,7 +22,7 @@ public final class TokenFile implements Supplier<String> {
       throw new IllegalArgumentException("this is a token, and not the name of a file");
     }
     TokenFile supplier = new TokenFile(FileNames.path(name));
-    String unused = supplier.get();
+    String _ = supplier.get();
     return supplier;
   }
 

@@ -156,7 +156,7 @@ public final class FrameLog {
     @Override
     public void write(ChannelHandlerContext context, Object command, ChannelPromise promise) {
       replaceIfEnabled();
-      var unused = context.write(command, promise);
+      var _ = context.write(command, promise);
     }
 
     @Override

@@ -61,7 +61,7 @@ final class HandshakeTimer extends ChannelDuplexHandler {
 
   @Override
   public void write(ChannelHandlerContext context, Object bytes, ChannelPromise promise) {
-    var unused = context.write(bytes, promise);
+    var _ = context.write(bytes, promise);
     restart(context);
   }
 
@@ -107,6 +107,6 @@ final class HandshakeTimer extends ChannelDuplexHandler {
                 new ConnectTimeoutException(
                     "no answer in the handshake for " + answerMillis + " ms"))
             .asRuntimeException());
-    var unused = context.close();
+    var _ = context.close();
   }
 }

@@ -165,7 +165,7 @@ public final class LibraryCheck {
     /** Older versions fail here if the JVM denies memory access through Unsafe (JEP 498). */
     private static Optional<String> initializeProtobuf() {
       try {
-        var unused = CodedOutputStream.computeStringSizeNoTag("");
+        var _ = CodedOutputStream.computeStringSizeNoTag("");
         return Optional.empty();
       } catch (ExceptionInInitializerError | NoClassDefFoundError e) {
         return Optional.of(

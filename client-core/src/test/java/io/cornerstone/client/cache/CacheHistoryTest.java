@@ -33,7 +33,7 @@ class CacheHistoryTest {
     store.kv.write("d/k", "old");
     store.steps.run();
     FakeWatch.Started first = store.watchers.get(0);
-    var unused = first.ended().thenAcceptAsync(first.listener()::onClosed, store.steps);
+    var _ = first.ended().thenAcceptAsync(first.listener()::onClosed, store.steps);
     return first.listener();
   }
 

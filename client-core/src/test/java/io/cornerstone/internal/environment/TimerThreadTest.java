@@ -52,7 +52,7 @@ class TimerThreadTest {
   void timersFireInTheOrderOfTheirTimesUnlessTheyAreClosed() {
     List<String> fired = new CopyOnWriteArrayList<>();
     CompletableFuture<Boolean> last = new CompletableFuture<>();
-    try (Registration unused =
+    try (Registration _ =
         TimerThread.schedule(ChronoUnit.FOREVER.getDuration(), () -> fired.add("never"))) {
       TimerThread.schedule(
           Duration.ZERO,

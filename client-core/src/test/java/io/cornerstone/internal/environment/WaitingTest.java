@@ -86,7 +86,7 @@ class WaitingTest {
     AtomicReference<Thread> answering = new AtomicReference<>();
     Future<Thread> waiting =
         inPool(() -> {
-          var unused =
+          var _ =
               CompletableFuture.runAsync(
                   () -> {
                     answering.set(Thread.currentThread());

@@ -228,8 +228,7 @@ final class InstanceKeys {
   private CompletableFuture<GetResult> readNotes(List<KeyValue> keys) {
     KeyRange notes =
         KeyRange.between(
-            Note.keyFor(keys.get(0).key()),
-            KeyOrder.successor(Note.keyFor(keys.get(keys.size() - 1).key())));
+            Note.keyFor(keys.get(0).key()), KeyOrder.successor(Note.keyFor(keys.getLast().key())));
     long newest = keys.stream().mapToLong(KeyValue::modRevision).max().orElseThrow();
     long oldest = keys.stream().mapToLong(KeyValue::createRevision).min().orElseThrow();
     GetOptions recent = GetOptions.DEFAULT.withModRevision(oldest, 0);

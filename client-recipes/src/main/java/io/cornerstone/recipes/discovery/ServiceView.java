@@ -59,7 +59,7 @@ public final class ServiceView<T> implements AutoCloseable {
   static <T> ServiceView<T> start(Client client, Bytes prefix, Codec<T> codec, OwnWrites own) {
     ServiceView<T> view = new ServiceView<>(client, codec);
     Registration listening = own.listen(prefix, view.instances); // First, so that none is missed.
-    var unused = view.ended.whenComplete((closed, refusal) -> listening.close());
+    var _ = view.ended.whenComplete((closed, refusal) -> listening.close());
     view.follower.put(
         RangeFollower.start(client, KeyRange.prefix(prefix), view.new Keys(client, prefix)));
     return view;

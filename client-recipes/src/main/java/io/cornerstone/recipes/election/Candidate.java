@@ -184,8 +184,8 @@ public final class Candidate implements AutoCloseable {
       return;
     }
     CompletableFuture<LeaderKey> won = election.candidacy(current, value, LeaderKey::won).acquire();
-    var unusedCancel = result.whenComplete((key, failure) -> won.cancel(true));
-    var unused =
+    var _ = result.whenComplete((key, failure) -> won.cancel(true));
+    var _ =
         won.whenComplete((key, failure) -> {
           if (failure != null) {
             result.completeExceptionally(failure);
@@ -229,7 +229,7 @@ public final class Candidate implements AutoCloseable {
       listener.onElected(key);
     } catch (Throwable e) {
       LOG.error("a listener threw an exception when it was elected; the leadership is released", e);
-      var unused =
+      var _ =
           key.release()
               .whenComplete((outcome, refusal) -> {
                 reportEnd(key);
@@ -237,9 +237,8 @@ public final class Candidate implements AutoCloseable {
               });
       return;
     }
-    Registration unusedRequests =
-        key.onReleaseRequested(request -> listener.onReleaseRequested(key, request));
-    var unusedEnd =
+    Registration _ = key.onReleaseRequested(request -> listener.onReleaseRequested(key, request));
+    var _ =
         key.over()
             .thenRun(() -> {
               key.loss().ifPresent(cause -> reportLoss(key, cause));

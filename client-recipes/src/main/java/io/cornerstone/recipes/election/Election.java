@@ -96,7 +96,7 @@ public final class Election {
   private CompletableFuture<Leadership> counted(CompletableFuture<Leadership> campaign) {
     if (client.recipeObserver().isPresent()) {
       Registration candidate = countCandidate();
-      var unused = campaign.whenComplete((won, failure) -> candidate.close());
+      var _ = campaign.whenComplete((won, failure) -> candidate.close());
     }
     return campaign;
   }
@@ -149,7 +149,7 @@ public final class Election {
       return;
     }
     Bytes prefix = Bytes.of(name + "/");
-    var unused =
+    var _ =
         Retry.untilAnswered(
                 client,
                 () -> Contenders.read(client, prefix, kv -> kv),
@@ -174,7 +174,7 @@ public final class Election {
 
   private static CompletableFuture<Boolean> untilElected(
       CompletableFuture<Boolean> request, CompletableFuture<Leadership> elected) {
-    var unused = elected.whenComplete((leadership, failure) -> request.cancel(true));
+    var _ = elected.whenComplete((leadership, failure) -> request.cancel(true));
     return request;
   }
 

@@ -19,7 +19,7 @@ final class LeaderKey extends WritableKey implements Leadership {
   static LeaderKey won(ContenderKey place, long fencingToken) {
     LeaderKey leader = new LeaderKey(place, fencingToken);
     LOG.info("leadership won: key={} fencingToken={}", leader.key(), fencingToken);
-    var unused = leader.over().thenRun(leader::logEnd);
+    var _ = leader.over().thenRun(leader::logEnd);
     return leader;
   }
 

@@ -47,7 +47,7 @@ final class ServiceNameResolver extends NameResolver {
     ServiceView<Endpoint> instances = service.discover();
     view.put(instances::close);
     AtomicBoolean hasEnded = new AtomicBoolean();
-    var unusedReady =
+    var _ =
         instances
             .ready()
             .thenRun(() -> {
@@ -56,7 +56,7 @@ final class ServiceNameResolver extends NameResolver {
               instances.listen(changed -> lookup.run());
               lookup.run();
             });
-    var unusedEnd =
+    var _ =
         instances
             .ended()
             .exceptionally(cause -> {

@@ -48,7 +48,7 @@ abstract class AfterHold implements JointAcquirer.Entry {
       Hold admitted(Session blocker, List<OwnedKey> keys) {
         blocker.detach();
         // Restarts the time of the lease, which began with its last renewal.
-        var unused = session.client().leases().keepAliveOnce(blocker.leaseId());
+        var _ = session.client().leases().keepAliveOnce(blocker.leaseId());
         return keys.get(0);
       }
     };

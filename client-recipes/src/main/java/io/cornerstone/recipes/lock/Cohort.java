@@ -95,7 +95,7 @@ final class Cohort implements Contention<Hold> {
 
   private CompletableFuture<Hold> enqueue(Waiter<Hold> waiter) {
     steps.execute(() -> add(waiter));
-    var unused =
+    var _ =
         waiter.result.exceptionally(failure -> {
           steps.execute(() -> withdraw(waiter));
           return null;

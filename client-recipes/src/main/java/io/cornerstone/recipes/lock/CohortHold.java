@@ -103,7 +103,7 @@ final class CohortHold extends AbstractHold {
   @Override
   public Registration onReleaseRequested(Consumer<? super ReleaseRequest> listener) {
     Registration added = key.onReleaseRequested(listener);
-    var unused = releaseBegun.thenRun(added::close);
+    var _ = releaseBegun.thenRun(added::close);
     return added;
   }
 

@@ -23,7 +23,7 @@ final class DowngradableKey extends WritableKey implements WriteHold {
   @Override
   public CompletableFuture<Void> downgrade() {
     if (isDowngrading.compareAndSet(false, true)) { // Later calls must not stop work that reads.
-      var unused = stopWork().thenAccept(writersStopped::complete);
+      var _ = stopWork().thenAccept(writersStopped::complete);
     } else if (!writersStopped.isDone() && isCallerStopped()) {
       return lost("the downgrade waits for the work that has called it");
     }

@@ -132,7 +132,7 @@ public final class Semaphore {
     }
     CompletableFuture<Hold> acquired = contention.acquire(timeout);
     CompletableFuture<Optional<Hold>> result = new ParkingFuture<>();
-    var unusedOutcome =
+    var _ =
         acquired.whenComplete((hold, failure) -> {
           if (failure instanceof TimeoutException) {
             result.complete(Optional.empty());
@@ -142,7 +142,7 @@ public final class Semaphore {
             hold.release();
           }
         });
-    var unusedCancel = result.whenComplete((hold, failure) -> acquired.cancel(true));
+    var _ = result.whenComplete((hold, failure) -> acquired.cancel(true));
     return result;
   }
 

@@ -53,7 +53,7 @@ final class StartingPoint {
     }
     try {
       // The subscriber is told of a failure, and a slow read continues.
-      boolean unused = Environment.of(client).await(reading, WAIT.toNanos());
+      boolean _ = Environment.of(client).await(reading, WAIT.toNanos());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -116,7 +116,7 @@ final class Subscription<T> implements Registration {
 
   private <R> void await(CompletableFuture<R> result, Consumer<R> then) {
     phase.put(() -> result.cancel(false));
-    var unused =
+    var _ =
         result.whenCompleteAsync(
             (value, failure) -> {
               if (failure == null) {
@@ -136,7 +136,7 @@ final class Subscription<T> implements Registration {
     CompletableFuture<Void> abandoned = new ParkingFuture<>();
     CompletableFuture<GetResult> reading =
         Retry.untilAnswered(client, () -> client.kv().get(key), failure -> abandoned.isDone());
-    var unused = reading.whenComplete((read, failure) -> abandoned.complete(null));
+    var _ = reading.whenComplete((read, failure) -> abandoned.complete(null));
     await(
         reading,
         read -> {
@@ -263,7 +263,7 @@ final class Subscription<T> implements Registration {
       CompletableFuture<Void> own = new ParkingFuture<>();
       superseded = own;
       GetOptions then = GetOptions.DEFAULT.withRevision(revision);
-      var unused =
+      var _ =
           Retry.untilAnswered(
                   client, () -> client.kv().get(key, then), failure -> isClosed || own.isDone())
               .whenComplete((read, failure) -> {

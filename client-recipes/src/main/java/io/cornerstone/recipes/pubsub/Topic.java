@@ -110,7 +110,7 @@ public final class Topic<T> {
     CompletableFuture<Long> published = new ParkingFuture<>();
     starting.forEach(start -> start.include(published));
     CompletableFuture<PutResult> put = client.kv().put(key, encoded);
-    var unused =
+    var _ =
         put.whenComplete((done, failure) ->
             published.complete(failure == null ? done.revision() : Long.MAX_VALUE));
     return put.thenApply(PutResult::revision);
@@ -127,7 +127,7 @@ public final class Topic<T> {
     Subscription<T> subscription = new Subscription<>(client, key, codec, stored -> {}, subscriber);
     StartingPoint start = new StartingPoint(client, key);
     starting.add(start);
-    var unused = start.found().whenComplete((position, failure) -> starting.remove(start));
+    var _ = start.found().whenComplete((position, failure) -> starting.remove(start));
     subscription.start(start.found());
     start.find();
     return subscription;

@@ -95,7 +95,7 @@ final class DepthSampler {
     if (queue == null) {
       return;
     }
-    var unused =
+    var _ =
         queue
             .measure()
             .thenAccept(found -> report(name, found))

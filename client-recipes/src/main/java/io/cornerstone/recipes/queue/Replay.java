@@ -66,7 +66,7 @@ final class Replay {
 
   /** Completes with the number of replayed letters. Completing it earlier ends the replay. */
   CompletableFuture<Long> run() {
-    var unused =
+    var _ =
         readFrom(layout.allDead().key())
             .whenComplete((replayed, failure) -> {
               items.close();

@@ -104,7 +104,7 @@ public final class WorkQueue<T> implements AutoCloseable {
             queue.requireOpen();
             CompletableFuture<R> taken = take.get();
             Registration listener = queue.closing.add(closed -> taken.cancel(false));
-            var unused = taken.whenComplete((value, failure) -> listener.close());
+            var _ = taken.whenComplete((value, failure) -> listener.close());
             return taken;
           }
         });
@@ -233,8 +233,8 @@ public final class WorkQueue<T> implements AutoCloseable {
     beginUse();
     CompletableFuture<Optional<String>> stored = new ParkingFuture<>();
     CompletableFuture<R> result = new ParkingFuture<>();
-    var unusedCancel = result.whenComplete((done, failure) -> stored.cancel(false));
-    var unused =
+    var _ = result.whenComplete((done, failure) -> stored.cancel(false));
+    var _ =
         stored.whenComplete((id, failure) -> {
           if (failure == null) {
             result.complete(toResult.apply(id));
@@ -254,7 +254,7 @@ public final class WorkQueue<T> implements AutoCloseable {
             canWait && timeout == null && options.resends(),
             stored);
     spec.transactions().onImmediateWrite(CallerTransactions.Recipe.QUEUE, name());
-    var unusedUse = producer.during(open -> open.put(put, timeout));
+    var _ = producer.during(open -> open.put(put, timeout));
     return result;
   }
 

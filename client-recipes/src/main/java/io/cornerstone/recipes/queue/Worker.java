@@ -239,7 +239,7 @@ public final class Worker<T> implements AutoCloseable {
           item.wasGivenBackWhileHeld()
               ? item.wasBuriedWhileHeld()
               : attempts.isLast(item.deliveries(), failure);
-      var unused =
+      var _ =
           item.acknowledgement().thenAccept(ack -> context.run(() -> log(failure, ack, isLast)));
       return item.fail(failure);
     }
@@ -255,7 +255,7 @@ public final class Worker<T> implements AutoCloseable {
 
     private void logDuringShutdown(Throwable thrown) {
       String otherwise = item.wasGivenBackWhileHeld() ? "was given back" : "returns uncounted";
-      var unused =
+      var _ =
           item.acknowledgement()
               .thenAccept(ack ->
                   LOG.info(

@@ -47,13 +47,13 @@ final class LostLease {
    * most.
    */
   void revoke() {
-    var unused =
+    var _ =
         Environment.of(client).leaseWork().stopped(keepAlive.id().value()).thenRun(this::revokeNow);
   }
 
   private void revokeNow() {
     if (!isLeft) {
-      var unused = Retry.outcome(client, this::attempt, failure -> isLeft).thenRun(this::leave);
+      var _ = Retry.outcome(client, this::attempt, failure -> isLeft).thenRun(this::leave);
     }
   }
 

@@ -93,8 +93,8 @@ public final class Session implements AutoCloseable {
     this.endListeners = new Listeners<>(client.callbackExecutor());
     this.lostLease = new LostLease(client, keepAlive);
     this.log = new SessionLog(keepAlive.id());
-    Registration unusedLog = states.add((Immediate<LeaseState>) log::changed);
-    var unused =
+    Registration _ = states.add((Immediate<LeaseState>) log::changed);
+    var _ =
         keepAlive
             .ended()
             .thenAccept(last -> {
@@ -148,7 +148,7 @@ public final class Session implements AutoCloseable {
       CompletableFuture<Session> result,
       boolean mayReplace) {
     ChangeListeners<LeaseState> states = stateListeners(client);
-    var unused =
+    var _ =
         client
             .leases()
             .grantAndKeepAlive(ttl, states::report)
@@ -169,7 +169,7 @@ public final class Session implements AutoCloseable {
   }
 
   private static void handOut(Session session, Duration ttl, CompletableFuture<Session> result) {
-    var unused =
+    var _ =
         RenewalCheck.run(session.client, session.leaseId(), ttl)
             .whenComplete((done, refusal) -> {
               if (refusal != null) {
@@ -196,7 +196,7 @@ public final class Session implements AutoCloseable {
     requireNonNull(lease, "lease");
     CompletableFuture<Session> result = new ParkingFuture<>();
     // The keys that the former process left were named when the store had fewer revisions.
-    var unused =
+    var _ =
         currentRevision(client)
             .whenComplete((revision, failure) -> {
               if (failure != null) {
@@ -234,7 +234,7 @@ public final class Session implements AutoCloseable {
             new Attachments(null));
     Registration confirmation = session.onState(state -> session.resumed(result));
     Registration end = session.onEnded(last -> result.completeExceptionally(session.expired()));
-    var unused =
+    var _ =
         result.whenComplete((resumed, failure) -> {
           confirmation.close();
           end.close();
@@ -428,12 +428,12 @@ public final class Session implements AutoCloseable {
             revoked.complete(null);
           });
     }
-    var unused = workEnded.thenRun(this::revoke);
+    var _ = workEnded.thenRun(this::revoke);
   }
 
   private void revoke() {
     Deadline deadline = Deadline.ofCall(client);
-    var unused =
+    var _ =
         Retry.untilAnswered(
                 client,
                 () -> client.leases().revoke(leaseId()),

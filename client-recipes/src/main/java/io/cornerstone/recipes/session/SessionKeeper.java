@@ -145,7 +145,7 @@ public final class SessionKeeper implements AutoCloseable {
         onEnded(() ->
             next.completeExceptionally(
                 new SessionExpiredException("the session keeper or its client is closed")));
-    var unused =
+    var _ =
         next.whenComplete((session, failure) -> {
           opened.close();
           ended.close();
@@ -227,7 +227,7 @@ public final class SessionKeeper implements AutoCloseable {
     handOver(session);
     CompletableFuture<Void> settled = previous.lostLease().settled();
     Timeouts.complete(client, settled, null, REVOCATION_WAIT);
-    var unused =
+    var _ =
         settled.thenRunAsync(() -> steps.execute(() -> opened(session)), client.callbackExecutor());
   }
 
@@ -276,7 +276,7 @@ public final class SessionKeeper implements AutoCloseable {
     session
         .lostLease()
         .beforeRevocation(done -> steps.execute(() -> beforeRevocation(session, done)));
-    var unused = session.onEnded(last -> steps.execute(this::reopen));
+    var _ = session.onEnded(last -> steps.execute(this::reopen));
     listeners.forEach(listener -> inform(listener, session));
   }
 

@@ -63,7 +63,7 @@ public final class IdGenerator {
   }
 
   private void reserve(long count) {
-    var unused =
+    var _ =
         Retry.untilAnswered(
                 client,
                 () -> reserved.add(count),

@@ -95,7 +95,7 @@ class AgeCostTest {
 
     Operation items(QueueOptions options, ItemOptions item) {
       CoordinatedQueue<String> queue = coordinator.queue("q", Codec.UTF8, options);
-      var unused = queue.onItem(2, payload -> handled++);
+      var _ = queue.onItem(2, payload -> handled++);
       return handling(number -> queue.put("x", item));
     }
 

@@ -87,7 +87,7 @@ class YearSimulationTest {
     coordinator.timers("reminders", Codec.UTF8).onDue(2, timer -> reminders++);
     coordinator.timers("reports", Codec.UTF8).onDue(2, timer -> reports++);
     coordinator.timers("reports", Codec.UTF8).set("tenant", DAILY, "report");
-    var unused = coordinator.queue("mail", Codec.UTF8).onItem(2, item -> mails++);
+    var _ = coordinator.queue("mail", Codec.UTF8).onItem(2, item -> mails++);
     return instance;
   }
 

@@ -194,7 +194,7 @@ record Row(String title, Kind kind, Start start, Input input) {
   }
 
   private static CompletableFuture<?> round(Instance app, Instance peer, String text) {
-    var unused = peer.onThread(() -> peer.coordinator.doubleBarrier(NAME, 2).run(WAIT, () -> {}));
+    var _ = peer.onThread(() -> peer.coordinator.doubleBarrier(NAME, 2).run(WAIT, () -> {}));
     return app.onThread(
         () -> app.coordinator.doubleBarrier(NAME, 2).run(WAIT, () -> app.work(text)));
   }

@@ -73,7 +73,7 @@ class LeaderListenerIT {
                     .withSessionTtl(Duration.ofSeconds(3))
                     .withCloseTimeout(Duration.ofMillis(100)))) {
       coordinator.lead("leader", listener).awaitLeadership(WAIT);
-      var unused = callbacks.submit(() -> revoked.get());
+      var _ = callbacks.submit(() -> revoked.get());
 
       proxy.refuse();
 

@@ -51,7 +51,7 @@ abstract class ExpiryContract {
         Holder second = Holder.of(cluster, "shop-", Holder.LONG_TTL)) {
       CoordinatedHold old = first.wants(kind, name).awaitHold();
       AtomicInteger told = new AtomicInteger();
-      var unused = old.onLost(cause -> told.incrementAndGet());
+      var _ = old.onLost(cause -> told.incrementAndGet());
 
       try (Fault paused = cluster.faults().expireUnnoticed(name)) {
         second.wants(kind, name).awaitHold().write(Op.put("by", "second"));

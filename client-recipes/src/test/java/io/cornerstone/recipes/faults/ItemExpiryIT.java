@@ -97,7 +97,7 @@ class ItemExpiryIT {
       queue(first).put("a");
       Delivery<String> item = queue(first).take();
 
-      try (Fault unused = cluster.faults().expireUnnoticed("work")) {
+      try (Fault _ = cluster.faults().expireUnnoticed("work")) {
         assertThat(queue(second).take().itemId()).isEqualTo(item.itemId());
         assertThat(item.isHeld()).isTrue();
       }

@@ -123,7 +123,7 @@ class UnnoticedExpiryIT {
         }
         assertThat(seen.events()).isEmpty();
       }
-      seen.await(written.get(written.size() - 1));
+      seen.await(written.getLast());
       assertThat(seen.events()).map(event -> event.modRevision()).isEqualTo(written);
       client.kv().delete("data/a").join();
     }

@@ -54,7 +54,7 @@ class BlockedFrontSimulationTest {
 
           putSuspect(rig); // No consumer can take this one.
           rig.fleet.advance(5_000);
-          var unused = rig.fleet.traffic.take();
+          var _ = rig.fleet.traffic.take();
           rig.fleet.advance(10_000);
           assertThat(rig.fleet.traffic.take().requests()).isZero();
           rig.awaitAll();

@@ -24,7 +24,7 @@ class BusyAtRestoreSimulationTest {
           QueueFleet rig = new QueueFleet(world, false, 1);
           for (int i = 0; i < FRONT + 8; i++) {
             Client client = rig.fleet.start().client();
-            var unused =
+            var _ =
                 Coordinator.of(client)
                     .queue(Consumers.NAME, Codec.UTF8)
                     .onItem(1, item -> handle(rig, client, item));

@@ -24,7 +24,7 @@ final class Consumers {
       Codec<String> codec,
       Function<String, Callable<?>> handler) {
     Coordinator coordinator = Coordinator.of(client);
-    var unused =
+    var _ =
         isOfTimers
             ? coordinator
                 .timers(NAME, codec)

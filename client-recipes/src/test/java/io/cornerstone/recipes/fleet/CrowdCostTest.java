@@ -68,7 +68,7 @@ class CrowdCostTest {
                   RareDelays.switchOff(fleet.world); // A slow member would be a straggler.
                   runAll(fleet, crowd, round); // The first round also checks the name.
                   fleet.advance(300);
-                  var unused = fleet.traffic.take();
+                  var _ = fleet.traffic.take();
                   return inRounds(1, name -> round).run(fleet, crowd);
                 })
             .per(size);
@@ -116,7 +116,7 @@ class CrowdCostTest {
     CoordinatedService<String> caller = fleet.user.service("api", Codec.UTF8);
     fleet.world.await("all are known", () -> caller.instances().size() == crowd.size());
     fleet.advance(2_000);
-    var unused = fleet.traffic.take();
+    var _ = fleet.traffic.take();
 
     int step = crowd.size() / 10;
     for (int i = 0; i < crowd.size(); i += step) {
@@ -150,7 +150,7 @@ class CrowdCostTest {
           }
           Use openSession = (own, index) -> own.lock("own-" + index).run(WAIT, hold -> {});
           runAll(fleet, crowd, openSession);
-          var unused = fleet.traffic.take();
+          var _ = fleet.traffic.take();
           counts.set(phase.run(fleet, crowd));
         });
     System.out.printf("%3d participants %s%n", size, counts.get());

@@ -181,7 +181,7 @@ class FleetCostTest {
       fleet.advance(1_000);
       row.recipe().work(use); // The first unit also creates keys that last.
       fleet.advance(12_000); // Waiters change their watches, and idle producers delete their keys.
-      var unused = fleet.traffic.take();
+      var _ = fleet.traffic.take();
 
       fleet.advance(4_000);
       check("rest", flat(0, 0), 1);
@@ -221,7 +221,7 @@ class FleetCostTest {
       SimulatedMember member = fleet.cluster.members().get(0);
       member.kill();
       fleet.advance(11_000);
-      var unused = fleet.traffic.take();
+      var _ = fleet.traffic.take();
       member.restart();
       fleet.advance(15_000);
     }

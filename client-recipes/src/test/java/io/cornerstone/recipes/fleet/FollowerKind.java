@@ -22,7 +22,7 @@ enum FollowerKind {
   /** The listener ends with the client of the coordinator. */
   void listen(Coordinator own, String name, Codec<?> codec, Consumer<List<?>> listener)
       throws InterruptedException {
-    AutoCloseable unused =
+    AutoCloseable _ =
         switch (this) {
           case GROUP -> own.group(name).async().follow(listener::accept);
           case COORDINATED_GROUP -> own.group(name).onChange(listener::accept);

@@ -81,7 +81,7 @@ class IdleBehindTheFrontSimulationTest {
 
   /** Starts a consumer whose handlers take two minutes. */
   private static void consume(Coordinator coordinator, int lanes, List<String> taken) {
-    var unused =
+    var _ =
         coordinator
             .queue(Consumers.NAME, Codec.UTF8)
             .onItem(

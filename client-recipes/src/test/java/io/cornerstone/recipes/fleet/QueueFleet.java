@@ -88,7 +88,7 @@ final class QueueFleet {
     Instance instance = fleet.start();
     Coordinator coordinator = Coordinator.of(instance.client());
     for (int i = 0; i < count; i++) {
-      var unused =
+      var _ =
           coordinator
               .queue(NAME, Codec.UTF8)
               .onItem(
@@ -147,7 +147,7 @@ final class QueueFleet {
       world.await("room for an item", () -> dueMillis.size() - waits.size() < window);
       String item = "item " + dueMillis.size();
       dueMillis.put(item, fleet.millis());
-      var unused = queue.async().put(item);
+      var _ = queue.async().put(item);
     }
     awaitAll();
   }

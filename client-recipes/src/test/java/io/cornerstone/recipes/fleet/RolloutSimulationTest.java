@@ -40,7 +40,7 @@ class RolloutSimulationTest {
           List<String> handled = new ArrayList<>();
           for (int i = 0; i < 20; i++) {
             var client = fleet.start().client();
-            var unused =
+            var _ =
                 Coordinator.of(client)
                     .queue("q", i < 18 ? OUTDATED : Codec.UTF8, quick)
                     .onItem(

@@ -28,7 +28,7 @@ class SteadyFlowSimulationTest {
           QueueFleet rig = new QueueFleet(world, false, 1);
           rig.add(CONSUMERS);
           rig.putOneByOne(CONSUMERS); // The first item of a consumer also registers it.
-          var unused = rig.fleet.traffic.take();
+          var _ = rig.fleet.traffic.take();
           rig.putInFlow(ITEMS, window);
           Counts counts = rig.fleet.traffic.take().per(ITEMS);
           assertThat(counts.requests()).isLessThanOrEqualTo(12);

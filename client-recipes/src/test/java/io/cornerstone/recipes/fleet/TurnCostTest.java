@@ -65,7 +65,7 @@ class TurnCostTest {
           rig.add(consumers);
           rig.workMillis = load.workMillis;
           rig.putOneByOne(Math.max(ITEMS, 2 * consumers)); // A first item registers its consumer.
-          var unused = rig.fleet.traffic.take();
+          var _ = rig.fleet.traffic.take();
           int items = load == Load.BURST ? 5 * ITEMS : ITEMS;
           if (load == Load.BURST) {
             rig.putBurst(items);

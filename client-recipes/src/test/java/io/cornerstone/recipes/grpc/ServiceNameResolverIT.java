@@ -97,7 +97,7 @@ class ServiceNameResolverIT {
 
   private static Status.Code call(ManagedChannel channel) {
     try {
-      var unused =
+      var _ =
           KVGrpc.newBlockingStub(channel)
               .withDeadlineAfter(30, SECONDS)
               .range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());

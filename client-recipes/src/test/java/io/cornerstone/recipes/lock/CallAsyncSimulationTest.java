@@ -172,7 +172,7 @@ class CallAsyncSimulationTest {
         kind,
         rig -> {
           var result = rig.lock.call(WAIT, hold -> rig.work);
-          var unused = result.whenComplete((value, failure) -> rig.world.advance(MOMENT));
+          var _ = result.whenComplete((value, failure) -> rig.world.advance(MOMENT));
           result.cancel(true);
           assertThat(rig.contenders()).isZero();
         });

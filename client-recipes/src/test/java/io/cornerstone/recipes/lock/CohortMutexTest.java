@@ -174,7 +174,7 @@ class CohortMutexTest {
       other.release();
       world.await(patient).release();
       cancelled.cancel(false);
-      var unused = cancelled.thenAccept(Hold::release);
+      var _ = cancelled.thenAccept(Hold::release);
 
       world.await(plain.acquire());
     });
@@ -272,7 +272,7 @@ class CohortMutexTest {
   private record Callers(
       Client client, SimulatedProcess process, List<Hold> admitted, List<Hold> overlapped) {
     void start() {
-      var unused =
+      var _ =
           Session.open(client, Duration.ofSeconds(5))
               .thenCompose(session -> {
                 CohortMutex mutex = new CohortMutex(session, "job", MOMENT);
@@ -280,7 +280,7 @@ class CohortMutexTest {
                     .whenComplete((never, failure) -> session.closeAsync());
               })
               .whenComplete((never, failure) -> {
-                var unusedTimer = process.executor().schedule(this::start, 1, SECONDS);
+                var _ = process.executor().schedule(this::start, 1, SECONDS);
               });
     }
 
@@ -293,7 +293,7 @@ class CohortMutexTest {
         admitted.add(hold);
       }
       CompletableFuture<Void> pause = new CompletableFuture<>();
-      var unused = process.executor().schedule(() -> pause.complete(null), 200, MILLISECONDS);
+      var _ = process.executor().schedule(() -> pause.complete(null), 200, MILLISECONDS);
       return pause.thenCompose(done -> {
         int index = admitted.indexOf(hold);
         if (hold.isHeld() && index >= 0 && index < admitted.size() - 1) {

@@ -58,11 +58,11 @@ class ContentionIT {
       holds.add(get(semaphore.acquire()));
     }
     for (int i = 0; i < waitersBefore; i++) {
-      var unused = semaphore.acquire().thenAccept(Hold::release);
+      var _ = semaphore.acquire().thenAccept(Hold::release);
     }
     Queues.await(client, name + "/", 3 + waitersBefore);
     Session dead = get(Session.open(client, TTL));
-    var unused = new Semaphore(dead, name, 3).acquire();
+    var _ = new Semaphore(dead, name, 3).acquire();
     Queues.await(client, name + "/", 4 + waitersBefore);
     CompletableFuture<Hold> healthy = semaphore.acquire();
     Queues.await(client, name + "/", 5 + waitersBefore);

@@ -200,7 +200,7 @@ class SharedLocksIT {
     CompletableFuture<Hold> last = new CompletableFuture<>();
     CompletableFuture<Void> blocked = semaphore.acquire().thenAccept(permit -> last.join());
     Queues.await(client, "busy/", 3);
-    var unused = semaphore.acquire().thenAccept(last::complete);
+    var _ = semaphore.acquire().thenAccept(last::complete);
     Queues.await(client, "busy/", 4);
 
     first.close();

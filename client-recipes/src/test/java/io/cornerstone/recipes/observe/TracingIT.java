@@ -81,7 +81,7 @@ class TracingIT {
         Coordinator consumer = open(client, tracing.interceptor)) {
       CoordinatedQueue<String> queue = producer.queue("orders", Codec.UTF8, TWICE);
       Span request = tracing.request();
-      try (Scope unused = request.makeCurrent()) {
+      try (Scope _ = request.makeCurrent()) {
         queue.put("7", ItemOptions.DEFAULT.withDelay(MOMENT));
       }
       AtomicInteger calls = new AtomicInteger();
@@ -116,7 +116,7 @@ class TracingIT {
   @EnumSource(names = {"OPEN_TELEMETRY", "MICROMETER"})
   void eachRunHasATraceOfItsOwn(Adapter adapter, Client client) {
     Tracing tracing = new Tracing(adapter);
-    try (Scope unused = tracing.request().makeCurrent();
+    try (Scope _ = tracing.request().makeCurrent();
         Coordinator coordinator = open(client, tracing.interceptor)) {
       coordinator.schedule("bills", Schedule.every(Duration.ofSeconds(1)), run -> {});
       coordinator.runEvery("sweep", MOMENT, hold -> {});
@@ -165,7 +165,7 @@ class TracingIT {
         hold -> {
           throw new LinkageError("no class");
         };
-    try (Scope unused = request.makeCurrent();
+    try (Scope _ = request.makeCurrent();
         Coordinator coordinator = open(client, tracing.interceptor)) {
       assertThatThrownBy(() -> coordinator.once("setup/17", broken)).hasMessage("no class");
 

@@ -100,7 +100,7 @@ enum Feature {
   }
 
   private static void watch(Application app) {
-    var unused = app.client.watch().key(app.name).from(1).listen(event -> app.worked());
+    var _ = app.client.watch().key(app.name).from(1).listen(event -> app.worked());
     app.byPeer(peer -> put(peer.client(), app.name));
   }
 

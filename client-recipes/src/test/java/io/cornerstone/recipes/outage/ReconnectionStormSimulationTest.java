@@ -44,7 +44,7 @@ class ReconnectionStormSimulationTest {
         return Cache.open(client, "copy/", Codec.BYTES).ready();
       }
       CompletableFuture<Void> loaded = new CompletableFuture<>();
-      var unused =
+      var _ =
           RangeFollower.await(
               client,
               KeyRange.prefix("copy/"),

@@ -94,7 +94,7 @@ class RecoveryTimeSimulationTest {
       for (int step = 0; step < 3_000 && !first.isDone(); step++) {
         if (step % 10 == 0) {
           Client client = newcomer.connect(cluster);
-          var unused = client.kv().put("probe", "").thenRun(() -> first.complete(client));
+          var _ = client.kv().put("probe", "").thenRun(() -> first.complete(client));
         }
         world.advance(Duration.ofMillis(10));
       }

@@ -70,7 +70,7 @@ class SessionPauseSimulationTest {
           cluster.members().forEach(SimulatedMember::kill);
           world.advance(MINUTE);
           world.heal();
-          var unused = traffic.take();
+          var _ = traffic.take();
 
           world.advance(Duration.ofSeconds(8));
 
@@ -112,10 +112,10 @@ class SessionPauseSimulationTest {
 
   /** With the jitter, a pause that has grown takes four to six seconds. */
   private static void checkLongPauses(World world, Client client, String method) {
-    var unused = Coordinator.of(client);
+    var _ = Coordinator.of(client);
     world.advance(Duration.ofSeconds(15));
     AtomicInteger calls = new AtomicInteger();
-    var unusedRegistration =
+    var _ =
         client.observe(
             new ClientObserver() {
               @Override

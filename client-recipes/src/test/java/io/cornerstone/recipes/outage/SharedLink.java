@@ -92,7 +92,7 @@ final class SharedLink {
                 new EtcdException(StatusCode.DEADLINE_EXCEEDED, null, "the link is full"));
           }
         };
-    var unused = timers.schedule(end, Math.min(nanos, TIMEOUT_NANOS), TimeUnit.NANOSECONDS);
+    var _ = timers.schedule(end, Math.min(nanos, TIMEOUT_NANOS), TimeUnit.NANOSECONDS);
     return arrival;
   }
 }

@@ -63,7 +63,7 @@ class CountChangeSimulationTest {
     }
 
     void save(int count, String value) {
-      var unused =
+      var _ =
           read(
               count,
               hold -> {

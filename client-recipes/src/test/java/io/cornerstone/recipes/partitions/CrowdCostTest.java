@@ -90,7 +90,7 @@ class CrowdCostTest {
   @EnumSource
   void triesShareARefusal(Kind kind) {
     run(scene -> {
-      var unused = kind.obstacle.apply(scene.bert.coordinator).acquire(HOUR);
+      var _ = kind.obstacle.apply(scene.bert.coordinator).acquire(HOUR);
       for (int size : SIZES) {
         Crowd crowd = Crowd.start(scene, size, (all, i) -> kind.wanted.apply(all).tryAcquire());
 
@@ -180,7 +180,7 @@ class CrowdCostTest {
               90,
               (all, i) -> {
                 scene.anna.sleep(20L * i);
-                try (CoordinatedHold unused = kind.wanted.apply(all).acquire(HOUR)) {
+                try (CoordinatedHold _ = kind.wanted.apply(all).acquire(HOUR)) {
                   return order.add(i);
                 }
               });
@@ -207,7 +207,7 @@ class CrowdCostTest {
   @Test
   void waitersThatTimeOutTogetherShareTheReadOfTheHolder() {
     run(scene -> {
-      var unused = scene.bert.coordinator.lock("a").acquire(HOUR);
+      var _ = scene.bert.coordinator.lock("a").acquire(HOUR);
       for (int size : SIZES) {
         Crowd crowd =
             Crowd.start(
@@ -332,8 +332,8 @@ class CrowdCostTest {
   @ValueSource(ints = {20, 200})
   void waitersShareTheCheckForAnOutageInAShutdown(int size) {
     run(scene -> {
-      var unused = scene.bert.coordinator.lock("a").acquire(HOUR);
-      var unusedCrowd = Crowd.start(scene, size, (all, i) -> all.lock("a").call(HOUR, hold -> i));
+      var _ = scene.bert.coordinator.lock("a").acquire(HOUR);
+      var _ = Crowd.start(scene, size, (all, i) -> all.lock("a").call(HOUR, hold -> i));
       scene.pass(1);
       long before = scene.anna.requests();
 

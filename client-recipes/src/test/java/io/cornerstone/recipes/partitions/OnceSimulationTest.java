@@ -73,7 +73,7 @@ class OnceSimulationTest {
   @Test
   void aCrashLeavesNoLock() {
     run((world, anna, bert) -> {
-      var unused = migrate(anna, 60_000);
+      var _ = migrate(anna, 60_000);
       world.advance(SECOND);
       anna.process.kill();
       assertThat(world.await(migrate(bert, 1))).isTrue();

@@ -60,7 +60,7 @@ class OrderedQueuesSimulationTest {
               if (world.random().nextInt(5) == 0) {
                 old.process.kill();
               } else {
-                var unused = old.terminate();
+                var _ = old.terminate();
               }
             }
           }

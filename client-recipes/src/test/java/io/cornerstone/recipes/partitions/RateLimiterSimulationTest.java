@@ -73,7 +73,7 @@ class RateLimiterSimulationTest {
       CoordinatedRateLimiter kept = limiter(app, 50);
       int[] granted = {0};
       for (int i = 0; i < 4; i++) {
-        var unused =
+        var _ =
             app.run(() -> {
               while (true) {
                 kept.acquire();
@@ -83,7 +83,7 @@ class RateLimiterSimulationTest {
       }
       world.advance(SECOND.multipliedBy(2));
       for (int rate : new int[] {5, 100}) {
-        var unused = limiter(app, rate);
+        var _ = limiter(app, rate);
         granted[0] = 0;
         world.advance(SECOND.multipliedBy(4));
         // A wait at the old rate takes up to 0.2 s.
@@ -105,7 +105,7 @@ class RateLimiterSimulationTest {
       CoordinatedRateLimiter kept = app.coordinator.rateLimiter("api", 6, MINUTE);
       CompletableFuture<Boolean> large = app.run(() -> kept.acquire(6));
       world.advance(SECOND);
-      var unused = app.coordinator.rateLimiter("api", 2, MINUTE);
+      var _ = app.coordinator.rateLimiter("api", 2, MINUTE);
       assertThat(App.failureOf(world, large)).hasMessageContaining("the burst of 2, not 6");
     });
   }
@@ -119,7 +119,7 @@ class RateLimiterSimulationTest {
       CompletableFuture<Void> gate = app.tap.holdNext("commit");
       for (int i = 0; i < 12; i++) {
         int caller = i;
-        var unused =
+        var _ =
             app.run(() -> {
               app.coordinator.rateLimiter("api", 20, SECOND, 3).acquire(1 + caller % 3);
               served.add(caller);
@@ -143,8 +143,7 @@ class RateLimiterSimulationTest {
       CoordinatedRateLimiter limiter = limiter(app, 1);
       for (int millis : new int[] {60, 60, 0}) {
         CompletableFuture<Void> answer = app.tap.holdNextAnswer("commit");
-        var unused =
-            app.process.executor().schedule(() -> answer.complete(null), millis, MILLISECONDS);
+        var _ = app.process.executor().schedule(() -> answer.complete(null), millis, MILLISECONDS);
         assertThat(limiter.tryAcquire(Duration.ZERO)).isTrue();
         world.advance(Duration.ofSeconds(2));
       }
@@ -156,7 +155,7 @@ class RateLimiterSimulationTest {
     run((world, cluster, app) -> {
       RareDelays.switchOff(world);
       CompletableFuture<Void> answer = app.tap.holdNextAnswer("commit");
-      var unused = app.process.executor().schedule(() -> answer.complete(null), 300, MILLISECONDS);
+      var _ = app.process.executor().schedule(() -> answer.complete(null), 300, MILLISECONDS);
       assertThat(app.coordinator.rateLimiter("api", 1, HOUR).tryAcquire(MINUTE)).isTrue();
     });
   }
@@ -210,7 +209,7 @@ class RateLimiterSimulationTest {
       RareDelays.switchOff(world);
       App distant = new App(world, cluster, "bert");
       distant.delayRequests(150);
-      var unused =
+      var _ =
           app.run(() -> {
             while (true) {
               limiter(app, 20).acquire(2);
@@ -274,7 +273,7 @@ class RateLimiterSimulationTest {
       List<App> staying = new ArrayList<>();
       for (int i = 0; i < 6; i++) {
         App next = new App(world, cluster, "app-" + i);
-        var unused =
+        var _ =
             next.run(() -> {
               while (true) {
                 next.coordinator.rateLimiter("api", 1, MINUTE).acquire();
@@ -298,7 +297,7 @@ class RateLimiterSimulationTest {
     run((world, cluster, app) -> {
       App large = new App(world, cluster, "bert");
       large.coordinator.rateLimiter("api", 60, MINUTE).acquire(60);
-      var unused = large.run(() -> large.coordinator.rateLimiter("api", 60, MINUTE).acquire(60));
+      var _ = large.run(() -> large.coordinator.rateLimiter("api", 60, MINUTE).acquire(60));
       world.advance(Duration.ofSeconds(10));
       large.process.kill();
 
@@ -317,7 +316,7 @@ class RateLimiterSimulationTest {
           .isBetween(Duration.ofSeconds(59), Duration.ofSeconds(61));
 
       App busy = new App(world, cluster, "bert");
-      var unused =
+      var _ =
           busy.run(() -> {
             while (true) {
               busy.coordinator.rateLimiter("api", 60, MINUTE).acquire();
@@ -333,7 +332,7 @@ class RateLimiterSimulationTest {
       CoordinatedRateLimiter large = app.coordinator.rateLimiter("api", 60, MINUTE);
       large.acquire(60);
       App busy = new App(world, cluster, "bert");
-      var unused =
+      var _ =
           busy.run(() -> {
             while (true) {
               busy.coordinator.rateLimiter("api", 60, MINUTE).acquire();
@@ -350,7 +349,7 @@ class RateLimiterSimulationTest {
   void aDeploymentOfAHigherRateDoesNotWaitForTheBacklogOfTheOldOne() {
     run((world, cluster, app) -> {
       app.coordinator.rateLimiter("api", 1, HOUR).acquire();
-      var unused = app.run(() -> app.coordinator.rateLimiter("api", 1, HOUR).acquire());
+      var _ = app.run(() -> app.coordinator.rateLimiter("api", 1, HOUR).acquire());
       world.advance(SECOND);
       App next = new App(world, cluster, "bert");
       assertThat(timeOf(world, () -> limiter(next, 10).acquire(10)))
@@ -400,7 +399,7 @@ class RateLimiterSimulationTest {
       limiter.acquire(10);
       CompletableFuture<Void> answer = app.tap.holdNextAnswer("commit");
       CompletableFuture<Thread> leaver = new CompletableFuture<>();
-      var unused =
+      var _ =
           app.run(() -> {
             leaver.complete(Thread.currentThread());
             limiter.acquire(5);

@@ -35,7 +35,7 @@ class RateSimulationTest {
               if (tick % 2 == 0) {
                 old.process.kill();
               } else {
-                var unused = old.terminate();
+                var _ = old.terminate();
               }
             }
           }
@@ -121,7 +121,7 @@ class RateSimulationTest {
         world -> {
           RareDelays.switchOff(world);
           Load load = new Load(world, 3, 100, 100);
-          var unused = load.cluster.awaitLeader();
+          var _ = load.cluster.awaitLeader();
           for (int i = 0; i < 20; i++) {
             load.start(1);
           }
@@ -168,7 +168,7 @@ class RateSimulationTest {
               Duration.ofMillis(world.random().nextInt(SKEW_MILLIS)));
       apps.add(app);
       for (int i = 0; i < threads; i++) {
-        var unused =
+        var _ =
             app.run(() -> {
               while (true) {
                 app.coordinator.rateLimiter("api", rate, SECOND, burst).acquire();

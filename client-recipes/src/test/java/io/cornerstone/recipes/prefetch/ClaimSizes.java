@@ -13,7 +13,7 @@ final class ClaimSizes {
   private final Semaphore items = new Semaphore(0);
 
   ClaimSizes(Client client, QueueKeys queue) {
-    var unused =
+    var _ =
         client
             .watch()
             .range(queue.allTaken())

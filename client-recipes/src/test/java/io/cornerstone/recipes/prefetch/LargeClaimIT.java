@@ -51,7 +51,7 @@ class LargeClaimIT {
             "commit",
             10,
             send -> {
-              var unused = allAsk.thenRun(send);
+              var _ = allAsk.thenRun(send);
             });
 
         timers.onDue(

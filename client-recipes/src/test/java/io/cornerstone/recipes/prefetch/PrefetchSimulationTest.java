@@ -85,7 +85,7 @@ class PrefetchSimulationTest {
     Backlog.run(
         kind,
         backlog -> {
-          var unused = Blocked.withWaitingItems(backlog, QueueOptions.DEFAULT);
+          var _ = Blocked.withWaitingItems(backlog, QueueOptions.DEFAULT);
           backlog.pass(1_000);
           assertThat(backlog.taken()).isOne();
           backlog.pass(10_000);
@@ -100,7 +100,7 @@ class PrefetchSimulationTest {
     Backlog.run(
         kind,
         backlog -> {
-          var unused = Blocked.start(backlog, QueueOptions.DEFAULT);
+          var _ = Blocked.start(backlog, QueueOptions.DEFAULT);
           backlog.add(2);
           backlog.pass(500);
           assertThat(backlog.taken()).isEqualTo(2);

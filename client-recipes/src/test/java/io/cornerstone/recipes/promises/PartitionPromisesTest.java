@@ -155,7 +155,7 @@ class PartitionPromisesTest {
   @Test
   void handleInOrderGoesOnAfterPrepareToClose() {
     Scene.run(scene -> {
-      var unused = handleInOrder(scene.anna, scene.events::add);
+      var _ = handleInOrder(scene.anna, scene.events::add);
       scene.pass(5);
       scene.anna.coordinator.prepareToClose();
       orders(scene.bert).put("first");
@@ -180,7 +180,7 @@ class PartitionPromisesTest {
       Partitions first = failing.apply(scene.anna);
       scene.world.await("two attempts", () -> scene.events.size() == 2);
       first.close();
-      var unused = failing.apply(scene.bert);
+      var _ = failing.apply(scene.bert);
       scene.pass(300);
       assertThat(scene.events).containsExactly("anna", "anna", "bert", "bert", "bert");
     });
@@ -190,7 +190,7 @@ class PartitionPromisesTest {
   void anInterruptOfTheHandlersOwnIsNoAttemptInOrder() {
     Scene.run(scene -> {
       orders(scene.bert).put("item");
-      var unused =
+      var _ =
           handleInOrder(
               scene.anna,
               item -> {

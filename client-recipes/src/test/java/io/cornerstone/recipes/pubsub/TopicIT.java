@@ -77,7 +77,7 @@ class TopicIT {
               (first, at) -> {
                 topic.subscribe((message, revision) -> received.complete(message));
                 mayWait.complete(Environment.of(client).mayBlock());
-                var unused = topic.publish(7L);
+                var _ = topic.publish(7L);
               });
 
       assertThat(mayWait.get(30, SECONDS)).isFalse();

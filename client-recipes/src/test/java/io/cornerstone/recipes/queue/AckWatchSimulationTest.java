@@ -39,7 +39,7 @@ class AckWatchSimulationTest {
           world.await(queue.put("second"));
           world.advance(Duration.ofSeconds(5));
           Delivery<String> item = world.await(queue.take());
-          var unused = traffic.take();
+          var _ = traffic.take();
 
           CompletableFuture<Void> sent = tapped.holdNext("commit");
           CompletableFuture<Void> acknowledged = item.ack();

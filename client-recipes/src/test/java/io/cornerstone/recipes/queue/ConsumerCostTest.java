@@ -63,7 +63,7 @@ class ConsumerCostTest {
     }
 
     void consume(WorkQueue<String> queue) {
-      var unused =
+      var _ =
           queue
               .take()
               .thenCompose(item -> item.ack().thenRun(() -> handled.add(item.itemId())))

@@ -103,7 +103,7 @@ class DelayedFrontTest {
           Client client = process.connect(cluster);
           CoordinatedQueue<Long> queue = Coordinator.of(client).queue("q", Codec.DECIMAL);
           List<Long> lateness = new ArrayList<>();
-          var unused =
+          var _ =
               Coordinator.of(process.connect(cluster))
                   .queue("q", Codec.DECIMAL)
                   .startWorker(

@@ -45,7 +45,7 @@ class DepthSimulationTest {
       this.world = world;
       this.process = world.process("app");
       Client client = process.connect(world.cluster(1));
-      var unused = client.observe(this);
+      var _ = client.observe(this);
       this.coordinator = Coordinator.of(client);
     }
 
@@ -123,7 +123,7 @@ class DepthSimulationTest {
     simulate(app -> {
       CoordinatedQueue<String> queue = app.coordinator.queue("q", Codec.UTF8);
       queue.put("hangs");
-      var unused = queue.onItem(1, payload -> app.hang());
+      var _ = queue.onItem(1, payload -> app.hang());
 
       app.expectAfter(ofMinutes(25), new QueueCounts(0, 1, 0, 0), ofMinutes(25));
       KeyRange notes = KeyRange.prefix("q" + Note.INFIX);
@@ -149,7 +149,7 @@ class DepthSimulationTest {
     simulate(app -> {
       CoordinatedQueue<String> queue = app.coordinator.queue("q", Codec.UTF8, PATIENT);
       queue.put("x");
-      var unused = queue.onItem(1, payload -> failOnceAndHang(app));
+      var _ = queue.onItem(1, payload -> failOnceAndHang(app));
       expectAgeAfterBackOff(app);
     });
   }

@@ -143,7 +143,7 @@ class FailedItemsTest {
     QueueRig.run(
         ONCE.withVisibilityTimeout(ofSeconds(5)),
         rig -> {
-          var unused =
+          var _ =
               Worker.start(
                   rig.queue,
                   1,

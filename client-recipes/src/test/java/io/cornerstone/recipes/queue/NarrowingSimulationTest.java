@@ -34,7 +34,7 @@ class NarrowingSimulationTest {
           Client client = world.cluster(1).newClient();
           List<String> seen = new ArrayList<>();
           long from = world.await(client.kv().get("a")).revision() + 1;
-          var unused =
+          var _ =
               NarrowingWatch.start(
                   client,
                   client.watch(),
@@ -61,11 +61,11 @@ class NarrowingSimulationTest {
       long due = nowMillis + world.random().nextLong(-5_000, 60_000);
       Bytes key = LAYOUT.later(due, ItemIds.id(0, nowMillis, "w", i));
       keys.add(key);
-      var unused = writer.kv().put(key, Bytes.of("0"));
+      var _ = writer.kv().put(key, Bytes.of("0"));
     }
     keys.sort(null);
     while (!keys.isEmpty() && QueueKeys.dueMillis(keys.get(0)) < nowMillis - 500) {
-      var unused = writer.kv().delete(keys.remove(0));
+      var _ = writer.kv().delete(keys.remove(0));
     }
   }
 

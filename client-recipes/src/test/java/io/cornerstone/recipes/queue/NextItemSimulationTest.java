@@ -72,7 +72,7 @@ class NextItemSimulationTest {
           List<String> handled = new ArrayList<>();
           CompletableFuture<CompletableFuture<Void>> ack = new CompletableFuture<>();
           CompletableFuture<Bytes> key = new CompletableFuture<>();
-          var unused =
+          var _ =
               Worker.start(
                   queue,
                   1,
@@ -121,7 +121,7 @@ class NextItemSimulationTest {
         .forEach(entry -> world.await(client.kv().put(entry.key(), diedTwice)));
     List<String> handled = new ArrayList<>();
     CompletableFuture<CompletableFuture<Void>> answer = new CompletableFuture<>();
-    var unused =
+    var _ =
         Worker.start(
             queue,
             1,

@@ -81,7 +81,7 @@ class OwnEndLogTest {
     Step late =
         (scene, item) -> {
           var client = scene.anna.coordinator.client();
-          var unused = client.kv().delete(item.key());
+          var _ = client.kv().delete(item.key());
           Deadline.after(Duration.ofSeconds(1), client)
               .awaitUninterruptibly(new CompletableFuture<>());
           item.nack();

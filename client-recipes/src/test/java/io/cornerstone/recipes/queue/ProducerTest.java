@@ -146,7 +146,7 @@ class ProducerTest {
         };
     QueueRig.run(rig -> {
       WorkQueue<String> queue = new WorkQueue<>(rig.sessions, "q", faulty);
-      var unused = queue.put("before");
+      var _ = queue.put("before");
       assertThatThrownBy(() -> queue.put("error")).isInstanceOf(LinkageError.class);
       assertThatThrownBy(() -> queue.put("null")).hasMessageContaining("codec");
       rig.await(queue.put("after"));

@@ -39,7 +39,7 @@ class QueueProgressIT {
         world -> {
           SimulatedCluster cluster = world.cluster(1);
           SimulatedProcess dying = world.process("dying");
-          var unused = open(dying.connect(cluster)).take();
+          var _ = open(dying.connect(cluster)).take();
           world.advance(Duration.ofSeconds(1));
           WorkQueue<String> queue = open(cluster.newClient());
           CompletableFuture<Delivery<String>> taken = queue.take();
@@ -78,7 +78,7 @@ class QueueProgressIT {
         1,
         world -> {
           WorkQueue<String> queue = open(world.cluster(1).newClient());
-          var unused = Worker.start(queue, 1, item -> item.deliveries() == 1 ? null : List.of());
+          var _ = Worker.start(queue, 1, item -> item.deliveries() == 1 ? null : List.of());
           world.await(queue.put("job"));
           world.advance(Duration.ofSeconds(5));
 
@@ -104,7 +104,7 @@ class QueueProgressIT {
                 return List.of();
               });
       for (int i = 0; i < 32; i++) {
-        var unused = queue.put("job");
+        var _ = queue.put("job");
       }
 
       assertThat(running.await(60, TimeUnit.SECONDS)).isTrue();

@@ -46,7 +46,7 @@ class QueueRefusalTest {
       long member = rig.world.await(rig.client.kv().get("any")).header().memberId();
       Alarm full = new Alarm(member, Alarm.Kind.NO_SPACE);
       rig.world.await(rig.client.maintenance().raise(full));
-      var unused = item.nack(Duration.ofSeconds(1));
+      var _ = item.nack(Duration.ofSeconds(1));
       rig.world.advance(Duration.ofSeconds(2));
       rig.world.await(rig.client.maintenance().disarm(full));
 
@@ -57,7 +57,7 @@ class QueueRefusalTest {
   @Test
   void aTryEndsBehindATakenItemAndSeveralForeignKeys() {
     run(rig -> {
-      var unused = rig.putAndTake();
+      var _ = rig.putAndTake();
       List.of("x1", "x2", "x3")
           .forEach(key -> rig.world.await(rig.client.kv().put("q/ready/" + key, "note")));
 
@@ -69,7 +69,7 @@ class QueueRefusalTest {
   void aTryEndsBehindManyCallersThatWait() {
     run(rig -> {
       for (int i = 0; i < 40; i++) {
-        var unused = rig.queue.take();
+        var _ = rig.queue.take();
       }
 
       assertThat(rig.world.await(rig.queue.tryTake())).isEmpty();

@@ -57,7 +57,7 @@ final class QueueRig {
   }
 
   void startWorker(Worker.Handler<String> handler) {
-    var unused = Worker.start(queue, 1, Runnable::run, handler);
+    var _ = Worker.start(queue, 1, Runnable::run, handler);
   }
 
   <T> T await(CompletableFuture<T> future) {

@@ -82,7 +82,7 @@ class RejectedHandlerSimulationTest {
 
     /** The time from the first rejection to the last. */
     Duration span() {
-      return Duration.ofNanos(rejections.get(rejections.size() - 1) - rejections.get(0));
+      return Duration.ofNanos(rejections.getLast() - rejections.get(0));
     }
   }
 

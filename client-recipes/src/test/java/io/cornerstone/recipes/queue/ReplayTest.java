@@ -22,7 +22,7 @@ class ReplayTest {
           RareDelays.switchOff(rig.world);
           List<String> letters = bury(rig, 45);
           List<String> runs = new ArrayList<>();
-          var unused =
+          var _ =
               Worker.start(
                   rig.other(),
                   4,

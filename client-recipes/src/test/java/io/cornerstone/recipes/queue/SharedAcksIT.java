@@ -30,7 +30,7 @@ class SharedAcksIT {
       Delivery<String> first = take(queue);
       Delivery<String> second = take(queue);
       CompletableFuture<Void> gate = tapped.holdNext("commit");
-      var unused = alone.ack();
+      var _ = alone.ack();
       CompletableFuture<Void> firstAck = first.ack();
       CompletableFuture<Void> secondAck = second.ack();
       CompletableFuture<Void> both = firstAck.thenRun(secondAck::join);

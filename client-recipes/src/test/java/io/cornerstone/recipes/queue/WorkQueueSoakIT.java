@@ -167,7 +167,7 @@ class WorkQueueSoakIT {
             .sessions()
             .current()
             .ifPresent(session -> {
-              var unused = session.client().leases().revoke(session.leaseId());
+              var _ = session.client().leases().revoke(session.leaseId());
             });
       } else {
         victim.proxy().cut();

@@ -51,7 +51,7 @@ class LineBreaksIT {
       try (Coordinator coordinator = Coordinator.connect(server.clientUrls().get(0).toString())) {
         CompletableFuture<String> thread = new CompletableFuture<>();
         var queue = coordinator.queue(NAME, Codec.UTF8);
-        var unused = queue.onItem(1, item -> thread.complete(Thread.currentThread().getName()));
+        var _ = queue.onItem(1, item -> thread.complete(Thread.currentThread().getName()));
         queue.put("item");
 
         assertThat(thread.get()).isEqualTo("cornerstone-queue-a\\nFORGED");

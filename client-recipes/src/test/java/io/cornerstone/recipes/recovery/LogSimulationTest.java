@@ -48,7 +48,7 @@ class LogSimulationTest {
           Leadership leadership = world.await(new Election(client, "job").campaign(session, "a"));
           try (CapturedLog log = new CapturedLog(Election.class.getName())) {
             world.isolate(process);
-            var unused = leadership.release();
+            var _ = leadership.release();
             world.advance(Duration.ofSeconds(90));
 
             assertLines(log.lines("- leadership "), "leadership lost");
@@ -66,7 +66,7 @@ class LogSimulationTest {
           QueueOptions once = QueueOptions.DEFAULT.withDeliveriesMax(1);
           WorkQueue<String> queue = new WorkQueue<>(sessions, "q\nFORGED", Codec.UTF8, once);
           try (CapturedLog log = new CapturedLog()) {
-            var unusedWorker =
+            var _ =
                 Worker.start(
                     queue, 1, item -> List.of(Op.put("n", "" + Long.parseLong(item.payload()))));
             world.await(queue.put("many"));
@@ -89,8 +89,8 @@ class LogSimulationTest {
           QueueOptions twice = QueueOptions.DEFAULT.withDeliveriesMax(2);
           WorkQueue<String> queue = new WorkQueue<>(sessions, "q", Codec.UTF8, twice);
           try (CapturedLog log = new CapturedLog()) {
-            var unusedConfig = LiveConfig.open(client, "threads", Codec.DECIMAL);
-            var unusedWorker =
+            var _ = LiveConfig.open(client, "threads", Codec.DECIMAL);
+            var _ =
                 Worker.start(
                     queue, 1, item -> List.of(Op.put("n", "" + Long.parseLong(item.payload()))));
             world.await(client.kv().put("threads", "many"));

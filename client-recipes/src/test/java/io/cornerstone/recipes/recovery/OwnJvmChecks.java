@@ -70,7 +70,7 @@ final class OwnJvmChecks {
   /** A relay at 127.0.0.2 plays the member at its old address. */
   private static void followName(int port) throws IOException {
     ServerSocket old = new ServerSocket(port, 50, InetAddress.getByName("127.0.0.2"));
-    var unused = RELAY.submit(() -> relay(old));
+    var _ = RELAY.submit(() -> relay(old));
     ClientConfig config = ClientConfig.DEFAULT.withEndpoints(List.of("http://member.test:" + port));
     Client silenced = Client.connect(config);
     CompletableFuture<?> first = silenced.kv().withTimeout(PATIENCE).get("k");
@@ -120,8 +120,8 @@ final class OwnJvmChecks {
     while (true) {
       Socket client = old.accept();
       Socket member = new Socket(InetAddress.getLoopbackAddress(), old.getLocalPort());
-      var unusedUp = RELAY.submit(() -> copy(client, member));
-      var unusedDown = RELAY.submit(() -> copy(member, client));
+      var _ = RELAY.submit(() -> copy(client, member));
+      var _ = RELAY.submit(() -> copy(member, client));
     }
   }
 

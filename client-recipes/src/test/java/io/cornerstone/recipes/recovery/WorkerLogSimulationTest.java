@@ -49,7 +49,7 @@ class WorkerLogSimulationTest {
               QueueOptions.DEFAULT.withDeliveriesMax(deliveriesMax).withBackoff(HOUR, HOUR);
           WorkQueue<String> queue = new WorkQueue<>(sessions, "q", Codec.UTF8, options);
           try (CapturedLog log = new CapturedLog()) {
-            var unusedWorker =
+            var _ =
                 Worker.start(
                     queue,
                     1,

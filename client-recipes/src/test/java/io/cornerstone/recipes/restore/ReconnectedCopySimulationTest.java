@@ -75,14 +75,14 @@ class ReconnectedCopySimulationTest {
     }),
     GROUP(client -> {
       var shown = new AtomicReference<List<String>>(List.of());
-      var unused =
+      var _ =
           new Group(client, "copy")
               .follow(all -> shown.set(all.stream().map(one -> one.value().utf8()).toList()));
       return shown::get;
     }),
     LEADER(client -> {
       var shown = new AtomicReference<List<String>>(List.of());
-      var unused =
+      var _ =
           new Election(client, "copy")
               .observe(
                   leader -> shown.set(leader.stream().map(one -> one.value().utf8()).toList()));
@@ -274,7 +274,7 @@ class ReconnectedCopySimulationTest {
   void aReconnectionReadsEachKeyOnceInPages(Kind kind, int keys, int pages) {
     run(scene -> {
       scene.fill(keys);
-      var unused = scene.open(kind);
+      var _ = scene.open(kind);
       scene.resetCounts();
 
       scene.reconnect();
@@ -345,7 +345,7 @@ class ReconnectedCopySimulationTest {
   void aCompactedRevisionIsReadAgainButIsNoOtherHistory() {
     run(scene -> {
       List<String> calls = new ArrayList<>();
-      var unused =
+      var _ =
           RangeFollower.await(
               scene.app.client(),
               KeyRange.prefix("copy/"),

@@ -218,7 +218,7 @@ class ReconnectedTopicSimulationTest {
   void aSubscriptionEndsIfItHasMissedAMessage(boolean hasRevision) {
     run(scene -> {
       scene.writeElsewhere(10);
-      var unused = hasRevision ? scene.topic.subscribeFrom(2, scene) : scene.topic.subscribe(scene);
+      var _ = hasRevision ? scene.topic.subscribeFrom(2, scene) : scene.topic.subscribe(scene);
       scene.world.advance(SETTLED);
       scene.writeElsewhere(10);
       scene.world.advance(SETTLED);
@@ -235,7 +235,7 @@ class ReconnectedTopicSimulationTest {
   @Test
   void aSubscriptionContinuesIfTheNewHistoryHasNoMessage() {
     run(scene -> {
-      var unused = scene.topic.subscribeFrom(1, scene);
+      var _ = scene.topic.subscribeFrom(1, scene);
       scene.publish("old");
       scene.wipeAndPublish();
       scene.expectAndThenLaterOnes("old");
@@ -245,7 +245,7 @@ class ReconnectedTopicSimulationTest {
   @Test
   void aSubscriptionFromAFutureRevisionSurvivesAReconnection() {
     run(scene -> {
-      var unused = scene.topic.subscribeFrom(10, scene);
+      var _ = scene.topic.subscribeFrom(10, scene);
       scene.publish("too early");
       scene.world.advance(SETTLED);
       scene.reconnect();

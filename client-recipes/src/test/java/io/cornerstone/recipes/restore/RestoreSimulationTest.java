@@ -71,11 +71,11 @@ class RestoreSimulationTest {
           GetOptions cheap = GetOptions.DEFAULT.withSerializable();
           Runnable load =
               () -> {
-                var unusedPut = client.kv().put("k", "v");
-                var unusedGet = client.kv().get("k");
-                var unusedCheap = client.kv().get(Codec.UTF8.encode("k"), cheap);
+                var _ = client.kv().put("k", "v");
+                var _ = client.kv().get("k");
+                var _ = client.kv().get(Codec.UTF8.encode("k"), cheap);
               };
-          var unused = process.executor().scheduleAtFixedRate(load, 0, 100, TimeUnit.MILLISECONDS);
+          var _ = process.executor().scheduleAtFixedRate(load, 0, 100, TimeUnit.MILLISECONDS);
           world.randomFaults();
           world.advance(Duration.ofSeconds(60));
           assertThat(watcher.ended()).isNotDone();
@@ -240,7 +240,7 @@ class RestoreSimulationTest {
             strike.run();
             cluster.awaitReady();
             for (int i = 0; i < 3; i++) { // The next call avoids the member that does not answer.
-              var unused = app.maintenance().withTimeout(Duration.ofSeconds(1)).alarms();
+              var _ = app.maintenance().withTimeout(Duration.ofSeconds(1)).alarms();
             }
             world.advance(Duration.ofSeconds(2));
 

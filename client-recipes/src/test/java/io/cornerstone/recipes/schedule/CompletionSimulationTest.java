@@ -129,7 +129,7 @@ class CompletionSimulationTest {
                 run.complete(Op.put("total", "whole"));
               });
 
-      var unused = a.terminate();
+      var _ = a.terminate();
       stage.pass(1);
       isClosing.complete(null);
       stage.pass(15);

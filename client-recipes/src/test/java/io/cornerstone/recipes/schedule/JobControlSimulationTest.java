@@ -225,7 +225,7 @@ class JobControlSimulationTest {
       Map<String, Long> hours = new HashMap<>();
       for (String name : List.of("a", "b")) {
         Coordinator coordinator = stage.start(name, "01 12:00").coordinator();
-        var unused =
+        var _ =
             coordinator
                 .client()
                 .observe(
@@ -265,7 +265,7 @@ class JobControlSimulationTest {
               minutes.set(overdue.toMinutes());
             }
           };
-      var unused = coordinator.client().observe(observer);
+      var _ = coordinator.client().observe(observer);
       coordinator.schedule(JOB, NIGHTLY, run -> next.sleep(Duration.ofMinutes(2)));
       stage.pass(20);
       assertThat(minutes).hasValue(0);
@@ -291,7 +291,7 @@ class JobControlSimulationTest {
               hours.set(overdue.toHours());
             }
           };
-      var unused = coordinator.client().observe(observer);
+      var _ = coordinator.client().observe(observer);
       coordinator.schedule(
           JOB, Stage.cron("0 2 5,12,19,26 * *"), run -> Preconditions.checkState(!fails.get()));
       List<Long> seen = new ArrayList<>();

@@ -131,7 +131,7 @@ class JobCostTest {
   private static Cost start(Stage stage, String name, int jobs) {
     Instance instance = stage.start(name, "01 12:00");
     Cost cost = new Cost(instance);
-    var unused = instance.coordinator().client().observe(cost);
+    var _ = instance.coordinator().client().observe(cost);
     for (int i = 0; i < jobs; i++) {
       String job = "tenants/" + i;
       instance.coordinator().schedule(job, NIGHTLY, run -> cost.run(job, run));

@@ -66,8 +66,8 @@ class JobErrorIT {
               throw new Exception() {
                 @Override
                 public String getMessage() {
-                  var unused = client.kv().delete(run.hold().key()).join();
-                  var unusedCause = run.hold().lost().join();
+                  var _ = client.kv().delete(run.hold().key()).join();
+                  var _ = run.hold().lost().join();
                   throw new OutOfMemoryError("planted");
                 }
               };

@@ -183,7 +183,7 @@ class JobFaultsSimulationTest {
     private void disturb(int dice, Instance instance) {
       if (dice < 86) {
         running.remove(instance);
-        var unused = instance.terminate();
+        var _ = instance.terminate();
       } else if (dice < 90) {
         running.remove(instance);
         instance.process().kill();
@@ -193,7 +193,7 @@ class JobFaultsSimulationTest {
       } else if (dice < 96) {
         instance.process().jumpClock(Duration.ofMillis(world.random().nextInt(-3_000, 3_000)));
       } else if (dice < 99) {
-        var unused = new JobStore(operator, JobKeys.named("plain")).runNow();
+        var _ = new JobStore(operator, JobKeys.named("plain")).runNow();
       } else {
         stopClusterBeyondSessions();
         cluster.members().forEach(SimulatedMember::restart);

@@ -48,7 +48,7 @@ final class JobProcess {
     for (Job job : JOBS) {
       int parts = job.name().equals("moving") ? Integer.parseInt(arguments[1]) : 1;
       Schedule schedule = Schedule.every(job.period().dividedBy(parts));
-      var unused =
+      var _ =
           coordinator.schedule(job.name(), schedule, OPTIONS, run -> work(job, run, name)).status();
     }
     System.out.println(

@@ -115,7 +115,7 @@ record Ledger(String job, List<HistoryLine> lines) {
   void checkNoTimeIsLost(Duration period) {
     Map<Instant, List<HistoryLine>> ran = attempts();
     List<HistoryLine> scheduled = lines.stream().filter(line -> !line.isManual()).toList();
-    Instant last = scheduled.get(scheduled.size() - 1).scheduledAt();
+    Instant last = scheduled.getLast().scheduledAt();
     long millis = period.toMillis();
     Instant first =
         Instant.ofEpochMilli((scheduled.get(0).scheduledAt().toEpochMilli() / millis + 1) * millis);

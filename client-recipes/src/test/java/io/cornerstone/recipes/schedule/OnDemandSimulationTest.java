@@ -100,7 +100,7 @@ class OnDemandSimulationTest {
   void theAgeOfItsLastSuccessFiresNoAlert() {
     Stage.run(stage -> {
       Set<Duration> ages = new HashSet<>();
-      var unused =
+      var _ =
           deploy(stage, "a", "01 12:00", Schedule.onDemand())
               .coordinator()
               .client()

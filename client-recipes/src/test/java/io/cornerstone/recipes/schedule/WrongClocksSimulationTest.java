@@ -99,7 +99,7 @@ class WrongClocksSimulationTest {
     Stage.run(stage -> {
       Instance only = stage.start("a", "01 12:00").setClock(FUTURE);
       List<Long> hours = new ArrayList<>();
-      var unused =
+      var _ =
           only.coordinator()
               .client()
               .observe(

@@ -70,7 +70,7 @@ class SessionFaultIT {
 
     answer.complete(null); // Starts the renewal on this thread.
     if (!resumed.cancel(true)) {
-      var unused = resumed.thenAccept(Session::detach); // The cluster was faster.
+      var _ = resumed.thenAccept(Session::detach); // The cluster was faster.
     }
 
     await(() -> leases().isEmpty());

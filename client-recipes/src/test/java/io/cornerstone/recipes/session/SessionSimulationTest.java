@@ -30,7 +30,7 @@ class SessionSimulationTest {
         world -> {
           Client client = withDirectCallbacks(world.cluster(1).newClient());
           Session session = world.await(Session.open(client, TTL));
-          var unused = session.onEnded(last -> session.detach());
+          var _ = session.onEnded(last -> session.detach());
 
           world.await(client.leases().revoke(session.leaseId()));
           world.advance(TTL);

@@ -59,8 +59,7 @@ class AcquireSimulationTest {
   void aHoldOutlivesItsThreadAndKeepsEverybodyOut(Kind kind) {
     Pair.run(pair -> {
       CompletableFuture<CoordinatedHold> held = new CompletableFuture<>();
-      var unused =
-          onThread(pair.anna, () -> held.complete(kind.own.apply(pair.anna).acquire(WAIT)));
+      var _ = onThread(pair.anna, () -> held.complete(kind.own.apply(pair.anna).acquire(WAIT)));
       CoordinatedHold hold = pair.world.await(held);
       pair.world.advance(WAIT);
       assertThat(isFree(kind.rival.apply(pair.bert))).isFalse();
@@ -131,7 +130,7 @@ class AcquireSimulationTest {
     Pair.run(pair -> {
       CoordinatedHold hold = pair.anna.lock("a").acquire(WAIT);
       CompletableFuture<Void> gate = pair.annasTap.holdNext("commit");
-      var unused = pair.admin.kv().delete(KeyRange.prefix("a/")).thenRun(() -> gate.complete(null));
+      var _ = pair.admin.kv().delete(KeyRange.prefix("a/")).thenRun(() -> gate.complete(null));
 
       assertThatThrownBy(hold::close).isInstanceOf(HoldLostException.class);
     });
@@ -172,7 +171,7 @@ class AcquireSimulationTest {
       List<CoordinatedHold> holds = new ArrayList<>();
       for (var use : uses) {
         holds.add(pair.anna.lock("a" + holds.size()).acquire(WAIT));
-        var unused = use.call(holds.getLast());
+        var _ = use.call(holds.getLast());
       }
       pair.endSessionOf(pair.anna);
       pair.world.advance(WAIT);
@@ -228,7 +227,7 @@ class AcquireSimulationTest {
     Pair.run(pair -> {
       CoordinatedHold hold = pair.anna.lock("a").acquire(WAIT);
       pair.world.isolate(pair.annasProcess);
-      var unused = hold.release();
+      var _ = hold.release();
 
       try (CapturedLog log = new CapturedLog()) {
         pair.anna.close();
@@ -289,7 +288,7 @@ class AcquireSimulationTest {
           .hasMessageFindingMatch("with acquire 3[01] s ago");
 
       forgotten.close();
-      var unused = kind.own.apply(pair.bert).acquire(WAIT);
+      var _ = kind.own.apply(pair.bert).acquire(WAIT);
       assertThatThrownBy(() -> kind.rival.apply(pair.anna).run(SECOND, never -> {}))
           .hasMessageNotContaining("with acquire");
     });

@@ -106,7 +106,7 @@ class AdmissionSimulationTest {
             holds.add(world.await(new Semaphore(holding, names.get(i % 3), 10).acquire()));
           }
           for (String name : names) {
-            var unused =
+            var _ =
                 new Semaphore(waiting, name, 10)
                     .acquire()
                     .thenAccept(hold -> admissions.add(hold, name + "/", 9));
@@ -186,7 +186,7 @@ class AdmissionSimulationTest {
     }
 
     private void open(SimulatedProcess process, Client client) {
-      var unused =
+      var _ =
           Session.open(client, TTL)
               .thenCompose(session -> {
                 for (int i = 0; i < CALLERS; i++) {
@@ -207,7 +207,7 @@ class AdmissionSimulationTest {
       within(process, patience, () -> giveUp(request));
       waiters.removeIf(Waiter::isServed);
       waiters.add(new Waiter(session, request));
-      var unused =
+      var _ =
           request
               .thenCompose(hold -> work(process, session, kind, hold))
               .whenComplete(
@@ -256,7 +256,7 @@ class AdmissionSimulationTest {
 
     private void within(SimulatedProcess process, int millisMax, Runnable task) {
       long millis = world.random().nextInt(millisMax);
-      var unused = process.executor().schedule(task, millis, TimeUnit.MILLISECONDS);
+      var _ = process.executor().schedule(task, millis, TimeUnit.MILLISECONDS);
     }
   }
 }

@@ -295,7 +295,7 @@ class BarrierAgreementSimulationTest {
       var anna = enter(pair.anna, WAIT);
       pair.world.advance(SECOND);
       var lostMark = holdMark(pair);
-      var unused = new DoubleBarrier(dying, "step", 2).enter();
+      var _ = new DoubleBarrier(dying, "step", 2).enter();
       pair.world.advance(SECOND);
       assertThat(pair.keys("step/")).isEqualTo(4);
       pair.world.await(pair.admin.leases().revoke(dying.leaseId()));

@@ -46,8 +46,7 @@ final class BusyWorld {
     world.log("a world begins");
     SimulatedCluster cluster = world.cluster(3);
     Client observer = cluster.newClient();
-    var unused =
-        observer.watch().prefix("").from(1).listen(event -> world.log("%s", event.toString()));
+    var _ = observer.watch().prefix("").from(1).listen(event -> world.log("%s", event.toString()));
     for (String name : List.of("anna", "bert", "carl")) {
       world.process(name, process -> new BusyWorld(world, process.connect(cluster)).start());
     }

@@ -44,7 +44,7 @@ class ContenderListSimulationTest {
       assertThat(pair.anna.lock("a").contenders()).isEmpty();
       pair.world.await(pair.admin.kv().put("a/42", "data"));
       CoordinatedHold held = pair.anna.lock("a").acquire(WAIT);
-      var unusedNested = pair.anna.lock("a/b").acquire(WAIT);
+      var _ = pair.anna.lock("a/b").acquire(WAIT);
       var waiter = pair.bert.lock("a").async().acquire();
       awaitKeys(pair, "a!about/", 2);
       long revision = pair.revision();
@@ -69,7 +69,7 @@ class ContenderListSimulationTest {
             .run(
                 WAIT,
                 hold -> {
-                  var unused = onThread(pair.anna, () -> pair.anna.lock("a").run(WAIT, next -> {}));
+                  var _ = onThread(pair.anna, () -> pair.anna.lock("a").run(WAIT, next -> {}));
                   Pair.sleep(pair.anna, Pair.SECOND);
                   assertThat(pair.bert.lock("a").contenders()).hasSize(1);
                 }));
@@ -91,7 +91,7 @@ class ContenderListSimulationTest {
       LeaseId lease = pair.anna.sessions().current().orElseThrow().leaseId();
       pair.world.await(
           pair.admin.kv().put("foreign/" + lease.hex(), "", PutOptions.DEFAULT.withLease(lease)));
-      var unused = pair.anna.lock("a").acquire(WAIT);
+      var _ = pair.anna.lock("a").acquire(WAIT);
       pair.world.await(pair.admin.kv().delete(KeyRange.prefix("a!about/")));
 
       for (String name : List.of("foreign", "a")) {
@@ -105,7 +105,7 @@ class ContenderListSimulationTest {
   @Test
   void forbiddenNotesLeaveTheNameEmpty() {
     Pair.run(pair -> {
-      var unused = pair.bert.lock("a").acquire(WAIT);
+      var _ = pair.bert.lock("a").acquire(WAIT);
       assertThat(pair.anna.lock("a").contenders()).hasSize(1);
       pair.world.advance(WAIT); // The first use of a coordinator starts reads of its own.
       pair.annasTap.failNext(
@@ -142,10 +142,10 @@ class ContenderListSimulationTest {
     Pair.run(pair -> {
       CoordinatedSemaphore anna = pair.anna.semaphore("s", 3);
       CoordinatedSemaphore bert = pair.bert.semaphore("s", 3);
-      var unusedHold = anna.taking(2).acquire(WAIT);
-      var unusedLarge = bert.async().acquire(2);
+      var _ = anna.taking(2).acquire(WAIT);
+      var _ = bert.async().acquire(2);
       awaitKeys(pair, "s/", 4);
-      var unusedSmall = bert.async().acquire();
+      var _ = bert.async().acquire();
       awaitKeys(pair, "s/", 5);
 
       anna.setPermits(1);
@@ -162,7 +162,7 @@ class ContenderListSimulationTest {
   @Test
   void aWaiterThatALargerNumberAdmitsIsListedAsAHolder() {
     Pair.run(pair -> {
-      var unused = pair.anna.semaphore("s", 1).acquire(WAIT);
+      var _ = pair.anna.semaphore("s", 1).acquire(WAIT);
       CoordinatedSemaphore bert = pair.bert.semaphore("s", 1);
       var waiter = bert.async().acquire();
       awaitKeys(pair, "s/", 2);
@@ -205,9 +205,9 @@ class ContenderListSimulationTest {
       WriteHold writer = pair.world.await(pair.anna.readWriteLock("rw").async().acquireWrite());
       var reader = bert.acquireRead();
       awaitKeys(pair, "rw/", 2);
-      var unusedWriter = bert.acquireWrite();
+      var _ = bert.acquireWrite();
       awaitKeys(pair, "rw/", 3);
-      var unusedReader = bert.acquireRead();
+      var _ = bert.acquireRead();
       awaitKeys(pair, "rw/", 4);
       assertThat(pair.anna.readWriteLock("rw").contenders())
           .extracting(

@@ -57,7 +57,7 @@ class CoordinatedDoubleBarrierSimulationTest {
   void theOthersLeaveSoonAfterTheLastMemberHasDied(int afterMillis) {
     simulate(pair -> {
       RareDelays.switchOff(pair.world);
-      var unused = bertWorks(pair);
+      var _ = bertWorks(pair);
       CoordinatedDoubleBarrier step = pair.anna.doubleBarrier("step", 2);
       step.enter(WAIT);
       var left = onThread(pair.anna, () -> step.leave(WAIT));
@@ -89,7 +89,7 @@ class CoordinatedDoubleBarrierSimulationTest {
   @Test
   void aTimeoutDoesNotHideTheExceptionOfTheWork() {
     simulate(pair -> {
-      var unused = bertWorks(pair);
+      var _ = bertWorks(pair);
       assertThat(failureOf(pair, run(pair.anna, WAIT, this::fail))).isSameAs(failure);
       assertThat(failure.getSuppressed()).singleElement().isInstanceOf(TimeoutException.class);
       bertsEnd.complete(null);

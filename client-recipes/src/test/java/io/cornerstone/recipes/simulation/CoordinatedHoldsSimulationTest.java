@@ -133,7 +133,7 @@ class CoordinatedHoldsSimulationTest {
   }
 
   private static void repeat(Coordinator coordinator, Pair.Step step) {
-    var unused =
+    var _ =
         Pair.onThread(
                 coordinator,
                 () -> {
@@ -210,7 +210,7 @@ class CoordinatedHoldsSimulationTest {
     try {
       CoordinatedHold hold = entry.begin(() -> {});
       names.forEach(name -> ledger.admit(instance, name, hold));
-      try (Registration unused = entry.lendToThread()) {
+      try (Registration _ = entry.lendToThread()) {
         assertThat(locks.call(SECOND, CoordinatedHold::key)).isEqualTo(hold.key());
         sleep(coordinator, Duration.ofMillis(200));
       } catch (InterruptedException expected) {

@@ -158,8 +158,8 @@ class DeadProcessSimulationTest {
     private void dieInAFailedTry() {
       User poller = newUser();
       CompletableFuture<Void> executed = new CompletableFuture<>();
-      var unusedGate = poller.tapped.holdNextAnswer("commit", executed);
-      var unused = kind.tryAcquire(poller.session);
+      var _ = poller.tapped.holdNextAnswer("commit", executed);
+      var _ = kind.tryAcquire(poller.session);
       world.await(executed);
       poller.process.kill();
     }

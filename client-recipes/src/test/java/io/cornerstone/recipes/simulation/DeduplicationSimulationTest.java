@@ -55,7 +55,7 @@ class DeduplicationSimulationTest {
     for (int i = 0; i < 60; i++) {
       for (WorkQueue<String> producer : producers) {
         Duration delay = Duration.ofMillis(world.random().nextInt(-600, 300));
-        var unused = producer.put("bad", keyed(world.random().nextInt(KEYS)).withDelay(delay));
+        var _ = producer.put("bad", keyed(world.random().nextInt(KEYS)).withDelay(delay));
       }
       disturb(world, queue.deadLetters());
       world.advance(Duration.ofMillis(world.random().nextInt(600)));
@@ -82,9 +82,9 @@ class DeduplicationSimulationTest {
   private static void disturb(World world, DeadLetters<String> letters) {
     int dice = world.random().nextInt(5);
     if (dice == 0) {
-      var unused = letters.replayFirst(KEYS);
+      var _ = letters.replayFirst(KEYS);
     } else if (dice == 1) {
-      var unused = letters.first(1).thenAccept(found -> found.forEach(letters::delete));
+      var _ = letters.first(1).thenAccept(found -> found.forEach(letters::delete));
     }
   }
 
@@ -126,7 +126,7 @@ class DeduplicationSimulationTest {
   }
 
   private static void work(WorkQueue<String> queue, List<String> handled) {
-    var unused =
+    var _ =
         Worker.start(
             queue,
             2,

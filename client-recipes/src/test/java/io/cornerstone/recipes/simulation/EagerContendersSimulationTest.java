@@ -61,7 +61,7 @@ class EagerContendersSimulationTest {
     }
 
     void open(SimulatedProcess process, Client client) {
-      var unused =
+      var _ =
           Session.open(client, Duration.ofSeconds(5))
               .whenComplete((session, failure) ->
                   later(
@@ -81,7 +81,7 @@ class EagerContendersSimulationTest {
       if (!isPatient && world.random().nextInt(4) == 0) {
         later(process, 100, () -> request.cancel(true));
       }
-      var unused =
+      var _ =
           request
               .thenCompose(hold -> check(session.client(), hold))
               .whenComplete((done, failure) -> later(process, 40, () -> contend(process, session)));
@@ -107,7 +107,7 @@ class EagerContendersSimulationTest {
 
     private void later(SimulatedProcess process, int millisMax, Runnable task) {
       int millis = world.random().nextInt(millisMax);
-      var unused = process.executor().schedule(task, millis, TimeUnit.MILLISECONDS);
+      var _ = process.executor().schedule(task, millis, TimeUnit.MILLISECONDS);
     }
   }
 }

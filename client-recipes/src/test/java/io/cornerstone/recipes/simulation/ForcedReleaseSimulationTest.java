@@ -112,7 +112,7 @@ class ForcedReleaseSimulationTest {
     run(scene -> {
       Mutex mutex = new Mutex(scene.holder, "job");
       Hold willing = scene.acquire();
-      var unused = willing.onReleaseRequested(request -> willing.release());
+      var _ = willing.onReleaseRequested(request -> willing.release());
       assertThat(scene.world.await(mutex.requestRelease("test", TTL))).isTrue();
       assertThat(willing.isHeld()).isFalse();
 
@@ -355,7 +355,7 @@ class ForcedReleaseSimulationTest {
       CompletableFuture<Boolean> released = scene.requestRelease();
       world.advance(ofSeconds(13));
       for (int i = 0; i < 3; i++) { // The holder cannot find out what has happened to its key.
-        var unused = tapped.holdNext("get");
+        var _ = tapped.holdNext("get");
       }
       world.heal();
 

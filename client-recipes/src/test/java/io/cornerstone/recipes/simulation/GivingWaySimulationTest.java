@@ -197,7 +197,7 @@ class GivingWaySimulationTest {
       Bank bank = new Bank(pair);
       Duration time = Duration.ofMillis(holdMillis);
       for (String name : List.of("a", "b")) {
-        var unused =
+        var _ =
             repeat(
                 pair.anna,
                 1_000,
@@ -225,8 +225,7 @@ class GivingWaySimulationTest {
       for (String name : List.of("a", "b")) {
         for (int i = 0; i < (name.equals("a") ? 30 : 1); i++) {
           Coordinator one = bank.instance();
-          var unused =
-              repeat(one, 1_000, () -> bank.under(one, List.of(name), () -> sleep(one, time)));
+          var _ = repeat(one, 1_000, () -> bank.under(one, List.of(name), () -> sleep(one, time)));
         }
       }
       pair.world.advance(SECOND);

@@ -66,7 +66,7 @@ class HandedOverHoldsSimulationTest {
     CompletableFuture<Void> due = new CompletableFuture<>();
     CompletableFuture<GetResult> notes =
         due.thenCompose(now -> pair.admin.kv().get(KeyRange.prefix(WaitNote.prefix("busy"))));
-    var unused = notes.thenRun(busy::release);
+    var _ = notes.thenRun(busy::release);
     Environment.of(pair.admin).after(wait, () -> due.complete(null));
     pair.anna.lock("busy").run(WAIT, hold -> {});
     return notes.join().kvs().stream()
@@ -75,12 +75,12 @@ class HandedOverHoldsSimulationTest {
   }
 
   private static void assertNotesAFurtherHold(Pair pair) throws Exception {
-    var unused = acquire(pair, "further");
+    var _ = acquire(pair, "further");
     assertThat(notesOfAWait(pair)).containsExactly(List.of("further"));
   }
 
   private static void assertNotesNoFurtherHold(Pair pair) throws Exception {
-    var unused = acquire(pair, "further");
+    var _ = acquire(pair, "further");
     assertThat(notesOfAWait(pair)).isEmpty();
   }
 
@@ -131,7 +131,7 @@ class HandedOverHoldsSimulationTest {
       pair.endSessionOf(pair.anna);
       pair.world.advance(WAIT);
 
-      var unused = acquire(pair, "a");
+      var _ = acquire(pair, "a");
       assertThat(notesOfAWait(pair)).isEmpty();
       pair.world.await(onThread(pair.anna, () -> assertNotesAFurtherHold(pair)));
     });

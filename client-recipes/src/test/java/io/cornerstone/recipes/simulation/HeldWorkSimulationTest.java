@@ -49,7 +49,7 @@ class HeldWorkSimulationTest {
               SessionKeeper.start(client, ofSeconds(60)),
               Bytes.of("old"),
               leadership -> {
-                var unused = leadership.callAsync(() -> work);
+                var _ = leadership.callAsync(() -> work);
               });
       world.advance(ofSeconds(1));
       assertThat(candidate.leadership()).isPresent();
@@ -96,7 +96,7 @@ class HeldWorkSimulationTest {
     run(scene -> {
       RareDelays.switchOff(scene.world);
       SlowToStop work = scene.work(TIME_TO_STOP);
-      var unused = scene.lead(work);
+      var _ = scene.lead(work);
 
       CompletableFuture<Leadership> next =
           new Election(scene.other.client(), "e")
@@ -124,7 +124,7 @@ class HeldWorkSimulationTest {
   void aForcedReleaseWaitsForTheWorkOfALiveHolder() {
     run(scene -> {
       SlowToStop work = scene.work(TIME_TO_STOP);
-      var unused = scene.world.await(new Mutex(scene.own, "job").acquire()).callAsync(() -> work);
+      var _ = scene.world.await(new Mutex(scene.own, "job").acquire()).callAsync(() -> work);
 
       scene.assertWaitsFor(
           work, new Mutex(scene.other, "job").requestRelease("test", Duration.ofMillis(10)));
@@ -136,14 +136,14 @@ class HeldWorkSimulationTest {
     run(scene -> {
       WriteHold hold = scene.world.await(new ReadWriteLock(scene.own, "rw").acquireWrite());
       SlowToStop writing = scene.work(TIME_TO_STOP);
-      var unusedWrite = hold.callAsync(() -> writing);
+      var _ = hold.callAsync(() -> writing);
       CompletableFuture<Hold> reader = new ReadWriteLock(scene.other, "rw").acquireRead();
 
-      var unusedDowngrade = hold.downgrade();
+      var _ = hold.downgrade();
 
       scene.assertWaitsFor(writing, reader);
       SlowToStop reading = scene.work(TIME_TO_STOP);
-      var unusedRead = hold.callAsync(() -> reading);
+      var _ = hold.callAsync(() -> reading);
       scene.world.await(hold.downgrade());
       assertThat(reading.isAskedToStop()).isFalse();
     });
@@ -155,7 +155,7 @@ class HeldWorkSimulationTest {
       Duration bound = scene.own.client().config().callTimeout();
       Hold hold = scene.world.await(new Mutex(scene.own, "job").acquire());
       SlowToStop stubborn = scene.work(bound.multipliedBy(10));
-      var unused = hold.callAsync(() -> stubborn);
+      var _ = hold.callAsync(() -> stubborn);
 
       CompletableFuture<ReleaseOutcome> released = hold.release();
 
@@ -175,7 +175,7 @@ class HeldWorkSimulationTest {
       scene.world().await(queue.put("job"));
       Delivery<String> item = scene.world().await(queue.take());
       SlowToStop work = scene.work(TIME_TO_STOP);
-      var unused = item.callAsync(() -> work);
+      var _ = item.callAsync(() -> work);
       var next = queue.take();
 
       item.release();
@@ -188,7 +188,7 @@ class HeldWorkSimulationTest {
   void aHoldThatHasNoticedItsLossHasACause() {
     run(scene -> {
       Hold hold = scene.world().await(new Mutex(scene.own(), "m").acquire());
-      var unused = scene.other().client().kv().delete(hold.key());
+      var _ = scene.other().client().kv().delete(hold.key());
 
       scene.world().await("the loss", () -> !hold.isHeld());
 

@@ -121,7 +121,7 @@ class HoldTimeoutSimulationTest {
           LockAccess.get().withoutThread(pair.anna.lock("a").withHoldTimeout(SECOND));
       AsyncEntry entry = pair.world.await(access.enterAlone(WAIT)).orElseThrow();
       try (CapturedLog log = new CapturedLog()) {
-        var unused = entry.begin(() -> {});
+        var _ = entry.begin(() -> {});
         pair.world.advance(WAIT);
         assertThat(log.lines("WARN")).hasSize(2).noneMatch(line -> line.contains("interrupt"));
       }
@@ -172,7 +172,7 @@ class HoldTimeoutSimulationTest {
       Environment.of(pair.admin).after(WAIT, () -> answer.complete(null));
       CoordinatedHold.Work<RuntimeException> work =
           hold -> {
-            var unused = pair.admin.kv().delete(hold.key());
+            var _ = pair.admin.kv().delete(hold.key());
             blockUntil(pair.anna, answer);
           };
 

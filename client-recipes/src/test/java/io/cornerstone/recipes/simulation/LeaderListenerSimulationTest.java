@@ -110,7 +110,7 @@ class LeaderListenerSimulationTest {
           case "release" -> held.join().release();
           case "close the hold" -> held.join().close();
           default -> {
-            var unused =
+            var _ =
                 new Mutex(pair.bert.sessions().current().orElseThrow(), NAME)
                     .requestRelease("maintenance", Duration.ofHours(1));
           }
@@ -259,7 +259,7 @@ class LeaderListenerSimulationTest {
       anna.awaitLeadership(WAIT);
       LeaderTask bert = lead(pair.bert, "bert");
 
-      var unused =
+      var _ =
           onThread(
               pair.anna,
               () -> {

@@ -122,7 +122,7 @@ class LeaderMistakesSimulationTest {
             });
         try (Coordinator carl = Coordinator.of(pair.admin, options)) {
           Calls listener = new Calls(hold -> calls.add("("), hold -> calls.add(")"));
-          var unused = isLeader ? carl.lead(NAME, listener) : carl.partitions("parts", 1, listener);
+          var _ = isLeader ? carl.lead(NAME, listener) : carl.partitions("parts", 1, listener);
           pair.world.advance(SECOND.multipliedBy(10));
         }
         assertThat(String.join("", calls)).isEqualTo(failingStep == 2 ? "()()" : "()");

@@ -42,8 +42,8 @@ class LocksBesideNestingSimulationTest {
     NESTS_WITH_ACQUIRE {
       @Override
       void call(Coordinator one, int number) throws Exception {
-        try (CoordinatedHold unusedOuter = one.lock("a").acquire(WAIT);
-            CoordinatedHold unusedInner = one.lock("b").acquire(WAIT)) {
+        try (CoordinatedHold _ = one.lock("a").acquire(WAIT);
+            CoordinatedHold _ = one.lock("b").acquire(WAIT)) {
           sleep(one, WORK);
         }
       }
@@ -81,7 +81,7 @@ class LocksBesideNestingSimulationTest {
       for (String name : names) {
         holds.add(one.lock(name).acquire(WAIT));
       }
-      var unused =
+      var _ =
           onThread(
               one,
               () -> {

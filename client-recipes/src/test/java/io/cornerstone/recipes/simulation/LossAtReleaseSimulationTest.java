@@ -31,7 +31,7 @@ class LossAtReleaseSimulationTest {
   /** Anna's release is sent when her key is gone. */
   private static void deleteBeforeRelease(Pair pair, Hold hold) {
     CompletableFuture<Void> gate = pair.annasTap.holdNext("commit");
-    var unused = pair.admin.kv().delete(hold.key()).thenRun(() -> gate.complete(null));
+    var _ = pair.admin.kv().delete(hold.key()).thenRun(() -> gate.complete(null));
   }
 
   @Test
@@ -75,7 +75,7 @@ class LossAtReleaseSimulationTest {
       var call = onThread(pair.anna, () -> pair.anna.lock("a").run(WAIT, work));
       // Closing waits for this hold, so the session outlasts the release.
       CoordinatedHold other = pair.anna.lock("b").acquire(WAIT);
-      var unused = call.whenComplete((done, failure) -> other.release());
+      var _ = call.whenComplete((done, failure) -> other.release());
       pair.world.await(begun);
 
       pair.anna.close();
@@ -140,8 +140,8 @@ class LossAtReleaseSimulationTest {
       CoordinatedHold.Computation<String, RuntimeException> work =
           hold -> {
             CompletableFuture<Void> gate = pair.annasTap.holdNext("commit");
-            var unusedEnd = session.onEnded(last -> gate.complete(null));
-            var unused = pair.admin.leases().revoke(session.leaseId());
+            var _ = session.onEnded(last -> gate.complete(null));
+            var _ = pair.admin.leases().revoke(session.leaseId());
             return "done";
           };
 

@@ -47,7 +47,7 @@ class LostLockSimulationTest {
     static Stuck under(Kind kind, Pair pair) {
       RareDelays.switchOff(pair.world); // A message names the holder only if it is read in time.
       CompletableFuture<Stuck> begun = new CompletableFuture<>();
-      var unused =
+      var _ =
           onThread(
               pair.anna,
               () ->
@@ -113,7 +113,7 @@ class LostLockSimulationTest {
           .hasMessageContaining("it is lost, but the asynchronous work of this process");
 
       pair.world.await(entry.leave(null));
-      var unused = kind.of(pair.bert).acquire(WAIT);
+      var _ = kind.of(pair.bert).acquire(WAIT);
       assertThatThrownBy(() -> access.run(SECOND, hold -> {}))
           .hasMessageContaining("it is held by bert");
     });
@@ -123,7 +123,7 @@ class LostLockSimulationTest {
   void workThatHasReleasedItsLockIsNotSaidToHoldOrToHaveLostIt() {
     Pair.run(pair -> {
       Stuck stuck = Stuck.under(Kind.LOCK, pair);
-      var unused = stuck.hold().release();
+      var _ = stuck.hold().release();
 
       assertThatThrownBy(() -> pair.anna.lock("a").run(SECOND, hold -> {}))
           .hasMessageContaining("it is released or no longer guaranteed, but the thread");
@@ -152,7 +152,7 @@ class LostLockSimulationTest {
           isAcquire ? () -> access.acquire(SECOND).close() : () -> access.run(SECOND, h -> {});
       call.run();
 
-      var unused = lost.of(pair.bert).acquire(WAIT);
+      var _ = lost.of(pair.bert).acquire(WAIT);
 
       assertThatThrownBy(call::run)
           .isInstanceOf(TimeoutException.class)

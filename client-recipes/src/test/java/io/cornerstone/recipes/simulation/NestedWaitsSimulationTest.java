@@ -39,7 +39,7 @@ class NestedWaitsSimulationTest {
   }
 
   private static void forever(Coordinator one, Pair.Step step) {
-    var unused =
+    var _ =
         onThread(
             one,
             () -> {
@@ -71,7 +71,7 @@ class NestedWaitsSimulationTest {
     static Request of(Pair pair, Coordinator one, String... names) {
       long before = pair.revision();
       CompletableFuture<Long> token = new CompletableFuture<>();
-      var unused =
+      var _ =
           onThread(one, () -> one.locks(names).run(hold -> token.complete(hold.fencingToken())));
       long place = 0;
       while (place <= before) {
@@ -180,7 +180,7 @@ class NestedWaitsSimulationTest {
       var nested = nest(pair, pair.anna, "n1", "n2", go);
       Request request = Request.of(pair, pair.bert, "n1", "n2");
       if (hasSibling) {
-        var unused = onThread(pair.anna, () -> pair.anna.lock("n2").run(hold -> {}));
+        var _ = onThread(pair.anna, () -> pair.anna.lock("n2").run(hold -> {}));
         pair.world.advance(MOMENT);
       }
 
@@ -197,7 +197,7 @@ class NestedWaitsSimulationTest {
       Coordinator carl = instance(pair);
       CompletableFuture<Void> go = new CompletableFuture<>();
       var nested = nest(pair, pair.anna, "n1", "n2", go);
-      var unused = nest(pair, carl, "n2", "n3", go);
+      var _ = nest(pair, carl, "n2", "n3", go);
       Request request = Request.of(pair, pair.bert, "n1", "n3");
 
       go.complete(null);
@@ -214,7 +214,7 @@ class NestedWaitsSimulationTest {
       CompletableFuture<Void> go = new CompletableFuture<>();
       var nested = nest(pair, pair.anna, "n1", "n3", go);
       Request first = Request.of(pair, pair.bert, "n1", "n2");
-      var unused = Request.of(pair, carl, "n2", "n3");
+      var _ = Request.of(pair, carl, "n2", "n3");
 
       go.complete(null);
 

@@ -65,7 +65,7 @@ class ReleaseUnderWorkSimulationTest {
 
     <H extends Hold> H queryUnder(CompletableFuture<H> acquired) {
       H hold = pair.world.await(acquired);
-      var unused = onThread(pair.anna, () -> hold.call(this::query));
+      var _ = onThread(pair.anna, () -> hold.call(this::query));
       pair.world.await(begun);
       return hold;
     }
@@ -168,7 +168,7 @@ class ReleaseUnderWorkSimulationTest {
             "a downgrade",
             scene -> {
               WriteHold hold = scene.queryUnder(new ReadWriteLock(scene.anna, NAME).acquireWrite());
-              var unused = hold.downgrade();
+              var _ = hold.downgrade();
               return new ReadWriteLock(scene.bert, NAME).acquireRead();
             }));
   }
@@ -183,7 +183,7 @@ class ReleaseUnderWorkSimulationTest {
               Candidate candidate =
                   Candidate.start(
                       election, scene.pair.anna.sessions(), Bytes.of("anna"), won::complete);
-              var unused = scene.queryUnder(won);
+              var _ = scene.queryUnder(won);
               scene.close(candidate);
               return new Election(scene.bert.client(), NAME).campaign(scene.bert, "bert");
             }),
@@ -284,7 +284,7 @@ class ReleaseUnderWorkSimulationTest {
       Scene scene = new Scene(pair);
       Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
       Hold hold = pair.world.await(new Mutex(session, NAME).acquire());
-      var unused =
+      var _ =
           onThread(
               pair.anna,
               () ->
@@ -310,7 +310,7 @@ class ReleaseUnderWorkSimulationTest {
               blockUntil(pair.anna, hold.downgrade());
             }
           };
-      var unused = onThread(pair.anna, () -> hold.call(work));
+      var _ = onThread(pair.anna, () -> hold.call(work));
       pair.world.advance(SECOND);
 
       CompletableFuture<Void> downgraded = hold.downgrade();
@@ -341,7 +341,7 @@ class ReleaseUnderWorkSimulationTest {
       if (isReleasedFirst) {
         scene.close(hold);
       }
-      var unused = new Mutex(scene.bert, NAME).requestRelease("test", SECOND);
+      var _ = new Mutex(scene.bert, NAME).requestRelease("test", SECOND);
       pair.world.advance(WAIT);
       assertThat(pair.keys(NAME + "/")).isZero();
     });
@@ -353,7 +353,7 @@ class ReleaseUnderWorkSimulationTest {
       Scene scene = new Scene(pair);
       Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
       scene.close(scene.queryUnder(new MultiLock(session, List.of(NAME, "b")).acquire()));
-      var unused = new Mutex(scene.bert, NAME).requestRelease("test", SECOND);
+      var _ = new Mutex(scene.bert, NAME).requestRelease("test", SECOND);
       pair.world.advance(WAIT);
       assertThat(pair.keys(NAME + "/")).isZero();
       scene.assertWaitsForTheQuery(new Mutex(scene.bert, "b").acquire());
@@ -445,7 +445,7 @@ class ReleaseUnderWorkSimulationTest {
       Scene scene = new Scene(pair);
       Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
       Lock lock = new Mutex(session, NAME).asLock();
-      var unused =
+      var _ =
           onThread(
               pair.anna,
               () -> {
@@ -467,7 +467,7 @@ class ReleaseUnderWorkSimulationTest {
     Pair.run(pair -> {
       Scene scene = new Scene(pair);
       Session session = pair.world.await(Session.open(pair.anna.client(), LONG_TTL));
-      var unused =
+      var _ =
           onThread(
               pair.anna,
               () -> {

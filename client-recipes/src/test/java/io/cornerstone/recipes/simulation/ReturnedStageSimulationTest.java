@@ -96,7 +96,7 @@ class ReturnedStageSimulationTest {
   void theSimulationAwaitsAStageWithoutAFuture() {
     Pair.run(pair -> {
       Inconvertible stage = new Inconvertible();
-      var unused = pair.admin.kv().get("a").thenRun(() -> stage.complete("done"));
+      var _ = pair.admin.kv().get("a").thenRun(() -> stage.complete("done"));
 
       assertThat(pair.world.await(stage)).isEqualTo("done");
     });
@@ -143,7 +143,7 @@ class ReturnedStageSimulationTest {
           onThread(
               pair.anna,
               () -> {
-                var unused = pair.anna.lock("a").call(WAIT, work);
+                var _ = pair.anna.lock("a").call(WAIT, work);
                 assertThat(Thread.interrupted()).isTrue();
               });
       pair.world.advance(WAIT);
@@ -185,7 +185,7 @@ class ReturnedStageSimulationTest {
       CoordinatedHold hold = pair.world.await(begun);
       pair.world.advance(WAIT);
 
-      var unused = pair.admin.kv().delete(hold.key());
+      var _ = pair.admin.kv().delete(hold.key());
       pair.world.await("the loss", () -> !hold.isHeld());
       pair.world.advance(Duration.ofMillis(1));
 

@@ -236,7 +236,7 @@ class SetPermitsFaultSimulationTest {
       if (random(0, 4) == 0) {
         unlessFrozen(app, 2_000, () -> cancel(request));
       }
-      var unused =
+      var _ =
           request.result.whenComplete((hold, failure) -> {
             if (failure == null && hold.isPresent()) {
               admitted(request, hold.get());
@@ -279,7 +279,7 @@ class SetPermitsFaultSimulationTest {
         error("%d admitted behind %d, with %d permits".formatted(request.wanted, older, allowed));
       }
       request.hold = hold;
-      var unused =
+      var _ =
           app.coordinator
               .client()
               .kv()
@@ -358,8 +358,7 @@ class SetPermitsFaultSimulationTest {
     }
 
     private void later(App app, int millisMax, Runnable task) {
-      var unused =
-          app.process.executor().schedule(task, random(1, millisMax), TimeUnit.MILLISECONDS);
+      var _ = app.process.executor().schedule(task, random(1, millisMax), TimeUnit.MILLISECONDS);
     }
 
     private int random(int from, int to) {

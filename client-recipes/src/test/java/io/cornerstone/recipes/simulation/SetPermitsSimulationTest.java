@@ -132,7 +132,7 @@ class SetPermitsSimulationTest {
     run(pair -> {
       CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
       CoordinatedAccess three = semaphore.taking(3);
-      var unused = semaphore.acquire(WAIT);
+      var _ = semaphore.acquire(WAIT);
       CompletableFuture<Void> large = onThread(pair.anna, () -> three.run(WAIT, all -> {}));
       pair.world.advance(SECOND);
       List<CompletableFuture<Hold>> behind = ask(pair, semaphore, 1);
@@ -175,7 +175,7 @@ class SetPermitsSimulationTest {
     run(pair -> {
       int most = Semaphore.PERMITS_AT_ONCE_MAX;
       CoordinatedSemaphore semaphore = pair.anna.semaphore("s", most);
-      var unused = semaphore.acquire(WAIT);
+      var _ = semaphore.acquire(WAIT);
       CompletableFuture<Hold> all = semaphore.async().acquire(most);
       pair.world.advance(SECOND);
 
@@ -204,7 +204,7 @@ class SetPermitsSimulationTest {
   void withoutAnAnswerOfTheClusterTheCallReturnsAndATooLargeWaiterFails() {
     run(pair -> {
       CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
-      var unused = semaphore.acquire(WAIT);
+      var _ = semaphore.acquire(WAIT);
       CompletableFuture<Hold> large = semaphore.async().acquire(3);
       pair.world.advance(SECOND);
       CompletableFuture<Void> gate = pair.annasTap.holdNext("commit");
@@ -226,7 +226,7 @@ class SetPermitsSimulationTest {
   void aWriteThatArrivesLateDoesNotReplaceANewerNumber() {
     run(pair -> {
       CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 3);
-      var unused = ask(pair, semaphore, 4);
+      var _ = ask(pair, semaphore, 4);
       CompletableFuture<Void> late =
           pair.annasTap.delayNext(
               "commit", new IndeterminateException(StatusCode.UNAVAILABLE, null, "lost"));
@@ -245,7 +245,7 @@ class SetPermitsSimulationTest {
   void theNumberIsStoredAlthoughAnotherClientHasWrittenTheKey() {
     run(pair -> {
       CoordinatedSemaphore semaphore = pair.anna.semaphore("s", 2);
-      var unused = ask(pair, semaphore, 3);
+      var _ = ask(pair, semaphore, 3);
       KeyValue waiter = queue(pair).get(2);
       pair.world.await(
           pair.admin.kv().put(waiter.key(), waiter.value(), PutOptions.DEFAULT.withIgnoreLease()));
@@ -292,7 +292,7 @@ class SetPermitsSimulationTest {
       SimulatedEtcd.only(); // The requests are counted.
       int waiters = 30;
       CoordinatedSemaphore semaphore = pair.anna.semaphore("s", permits);
-      var unused = ask(pair, semaphore, permits + waiters);
+      var _ = ask(pair, semaphore, permits + waiters);
       pair.world.advance(WAIT);
       pair.annasTap.calls.clear();
 

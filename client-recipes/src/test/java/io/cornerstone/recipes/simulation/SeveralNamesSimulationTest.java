@@ -204,7 +204,7 @@ class SeveralNamesSimulationTest {
   void aTimeoutDoesNotCallAWaiterTheHolder() {
     Pair.run(pair -> {
       Pair.coordinator(pair.admin, "carl").lock("a").asLock().lock();
-      var unused = onThread(pair.bert, () -> pair.bert.locks("a", "b").run(WAIT, hold -> {}));
+      var _ = onThread(pair.bert, () -> pair.bert.locks("a", "b").run(WAIT, hold -> {}));
       pair.world.advance(SECOND);
 
       assertThatThrownBy(() -> pair.anna.lock("b").acquire(Duration.ofMillis(50)))

@@ -88,7 +88,7 @@ final class Shop {
     if (ledger.leaders.size() > 1) {
       ledger.faults.add("several leaders: " + ledger.leaders);
     }
-    try (Registration unused =
+    try (Registration _ =
         coordinator
             .queue("orders", Codec.DECIMAL, ONCE)
             .onItem(

@@ -22,7 +22,7 @@ final class SlowToStop extends CompletableFuture<Boolean> {
   }
 
   void endAfter(Duration delay) {
-    var unused = executor.schedule(() -> complete(true), delay.toMillis(), MILLISECONDS);
+    var _ = executor.schedule(() -> complete(true), delay.toMillis(), MILLISECONDS);
   }
 
   @Override

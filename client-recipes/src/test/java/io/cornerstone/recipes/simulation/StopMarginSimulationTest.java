@@ -43,7 +43,7 @@ class StopMarginSimulationTest {
               stopped.run();
             }
           };
-      var unused =
+      var _ =
           onThread(
               one,
               () -> {

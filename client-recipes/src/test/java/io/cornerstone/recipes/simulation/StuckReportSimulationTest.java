@@ -80,7 +80,7 @@ class StuckReportSimulationTest {
           pair,
           QueueOptions.DEFAULT.withTimeout(Duration.ofSeconds(2)),
           () -> {
-            try (Hold unused = pair.anna.lock("a").acquire(WAIT)) {
+            try (Hold _ = pair.anna.lock("a").acquire(WAIT)) {
               obey(pair, begun);
             }
           });
@@ -127,7 +127,7 @@ class StuckReportSimulationTest {
                 }
               });
       pair.world.await(begun);
-      var unused = onThread(pair.anna, share::close);
+      var _ = onThread(pair.anna, share::close);
       assertThat(reportsInOutage(pair, begun)).isEmpty();
     });
   }
@@ -137,7 +137,7 @@ class StuckReportSimulationTest {
     Pair.run(pair -> {
       CompletableFuture<Void> begun = new CompletableFuture<>();
       var outer = pair.anna.lock("a").withHoldTimeout(Duration.ofSeconds(2));
-      var unused =
+      var _ =
           onThread(
               pair.anna,
               () -> outer.run(WAIT, a -> pair.anna.lock("b").run(WAIT, b -> obey(pair, begun))));

@@ -117,7 +117,7 @@ class UnfinishedRoundsSimulationTest {
   @Test
   void aStragglerThatDiesCountsAsHavingLeft() {
     Pair.run(pair -> {
-      var unused = leaveEarly(pair, pair.bert, pair.anna, EarlyEnd.TIMEOUT);
+      var _ = leaveEarly(pair, pair.bert, pair.anna, EarlyEnd.TIMEOUT);
       var next = round(pair.bert, LONG);
       pair.annasProcess.kill();
       pair.world.advance(WAIT);
@@ -134,7 +134,7 @@ class UnfinishedRoundsSimulationTest {
   void anEntrySoonNoticesThatTheStragglerHasLostItsSession() {
     Pair.run(pair -> {
       RareDelays.switchOff(pair.world);
-      var unused = leaveEarly(pair, pair.anna, pair.bert, EarlyEnd.TIMEOUT);
+      var _ = leaveEarly(pair, pair.anna, pair.bert, EarlyEnd.TIMEOUT);
       var anna = round(pair.anna, SECOND);
       pair.world.advance(SECOND.dividedBy(10)); // Anna finds the straggler.
 
@@ -209,7 +209,7 @@ class UnfinishedRoundsSimulationTest {
       for (int i = 0; i < 20; i++) {
         pair.world.await(pair.admin.kv().put("data", "value"));
       }
-      var unused = leaveEarly(pair, pair.anna, pair.bert, EarlyEnd.TIMEOUT);
+      var _ = leaveEarly(pair, pair.anna, pair.bert, EarlyEnd.TIMEOUT);
       var waiting = round(pair.anna, LONG);
       pair.world.advance(SECOND);
       pair.annasProcess.pause(SECOND.multipliedBy(4)); // The other member enters first.

@@ -38,8 +38,8 @@ class WaitNoteFaultSimulationTest {
 
   /** The caller holds a, and another thread holds b. So a wait for b sends only its note. */
   private static void holdBoth(Pair pair, Coordinator one) throws Exception {
-    CoordinatedHold unusedOuter = one.lock("a").acquire(WAIT);
-    var unused = onThread(one, () -> one.lock("b").run(hold -> Pair.hang(one)));
+    CoordinatedHold _ = one.lock("a").acquire(WAIT);
+    var _ = onThread(one, () -> one.lock("b").run(hold -> Pair.hang(one)));
     pair.world.advance(SECOND);
   }
 
@@ -117,10 +117,10 @@ class WaitNoteFaultSimulationTest {
   void goesWhenTheNextProcessResumesTheLock() {
     Pair.run(pair -> {
       Session first = pair.world.await(Session.open(pair.annasTap.client(), WAIT));
-      CoordinatedHold unusedHold = pair.bert.lock("a").acquire(WAIT);
-      var unusedRequest = new MultiLock(first, List.of("a", "b")).acquire();
+      CoordinatedHold _ = pair.bert.lock("a").acquire(WAIT);
+      var _ = new MultiLock(first, List.of("a", "b")).acquire();
       pair.world.advance(MOMENT);
-      var unusedRival = onThread(pair.bert, () -> pair.bert.locks("b", "c").run(hold -> {}));
+      var _ = onThread(pair.bert, () -> pair.bert.locks("b", "c").run(hold -> {}));
       while (pair.keys(NOTES + first.leaseId().hex()) == 0) {
         pair.world.advance(MOMENT);
       }
@@ -158,11 +158,10 @@ class WaitNoteFaultSimulationTest {
   void doesNotGrowWithTheHoldsThatAThreadHasHandedOn() {
     Pair.run(pair -> {
       for (int i = 0; i < 2 * MultiLock.NAMES_MAX; i++) {
-        CoordinatedHold unused = pair.anna.lock("order/" + i).acquire(WAIT);
+        CoordinatedHold _ = pair.anna.lock("order/" + i).acquire(WAIT);
       }
       holdBoth(pair, pair.anna);
-      var unused =
-          Environment.of(pair.admin).after(MOMENT, () -> pair.world.isolate(pair.annasProcess));
+      var _ = Environment.of(pair.admin).after(MOMENT, () -> pair.world.isolate(pair.annasProcess));
 
       waitInVain(pair.anna);
 

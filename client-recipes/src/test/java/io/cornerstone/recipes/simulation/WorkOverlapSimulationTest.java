@@ -71,7 +71,7 @@ class WorkOverlapSimulationTest {
     }
 
     private void round(String name, SimulatedProcess process, Client client) {
-      var unused =
+      var _ =
           Session.open(client, TTL)
               .thenCompose(session ->
                   acquire(session)
@@ -81,7 +81,7 @@ class WorkOverlapSimulationTest {
     }
 
     private void later(SimulatedProcess process, Runnable task) {
-      var unused = process.executor().schedule(task, upTo(3_000).toMillis(), MILLISECONDS);
+      var _ = process.executor().schedule(task, upTo(3_000).toMillis(), MILLISECONDS);
     }
 
     private CompletableFuture<? extends Hold> acquire(Session session) {
@@ -112,7 +112,7 @@ class WorkOverlapSimulationTest {
       atWork.add(name);
       SlowToStop work = new SlowToStop(process.executor(), TIME_TO_STOP);
       work.endAfter(upTo(10_000));
-      var unused =
+      var _ =
           work.thenRun(() -> {
             atWork.remove(name);
             stoppedCalls += work.isAskedToStop() ? 1 : 0;

@@ -53,7 +53,7 @@ class WorkQueueSimulationTest {
     for (int i = 0; i < ITEMS; i++) {
       String result = "results/item " + i;
       // A put whose session is lost fails, and its item may or may not be stored.
-      var unused =
+      var _ =
           queue
               .put("item " + i)
               .whenComplete((id, failure) -> (failure == null ? stored : failed).add(result));
@@ -92,7 +92,7 @@ class WorkQueueSimulationTest {
     world.randomFaults();
     for (long i = 0; i < 10 * ITEMS; i++) {
       long item = i;
-      var unused = queue.put("" + item).thenRun(() -> stored.add(item));
+      var _ = queue.put("" + item).thenRun(() -> stored.add(item));
       world.advance(Duration.ofSeconds(i % 10 == 9 ? 1 : 0));
     }
     world.heal();
@@ -167,13 +167,12 @@ class WorkQueueSimulationTest {
   }
 
   private static void work(WorkQueue<String> queue, ScheduledExecutorService executor) {
-    var unused =
+    var _ =
         queue
             .take()
             .thenCompose(item -> item.ack(List.of(Op.put("results/" + item.payload(), "done"))))
             .whenComplete((done, failure) -> {
-              var unusedTimer =
-                  executor.schedule(() -> work(queue, executor), 100, TimeUnit.MILLISECONDS);
+              var _ = executor.schedule(() -> work(queue, executor), 100, TimeUnit.MILLISECONDS);
             });
   }
 }

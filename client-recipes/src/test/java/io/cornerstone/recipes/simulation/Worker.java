@@ -39,7 +39,7 @@ final class Worker {
 
   /** Begins to work in a new process. */
   void start(Client client, ScheduledExecutorService executor) {
-    var unused =
+    var _ =
         Session.open(client, TTL)
             .thenCompose(session ->
                 acquire(session)
@@ -47,8 +47,7 @@ final class Worker {
                     .thenRun(() -> rounds++)
                     .whenComplete((done, failure) -> session.closeAsync()))
             .whenComplete((done, failure) -> {
-              var unusedTimer =
-                  executor.schedule(() -> start(client, executor), 1, TimeUnit.SECONDS);
+              var _ = executor.schedule(() -> start(client, executor), 1, TimeUnit.SECONDS);
             });
   }
 
@@ -67,7 +66,7 @@ final class Worker {
 
   private CompletableFuture<?> work(Client client, ScheduledExecutorService executor, Hold hold) {
     CompletableFuture<Void> pause = new CompletableFuture<>();
-    var unused = executor.schedule(() -> pause.complete(null), 1, TimeUnit.SECONDS);
+    var _ = executor.schedule(() -> pause.complete(null), 1, TimeUnit.SECONDS);
     return pause
         .thenCompose(done ->
             history.callAsync(

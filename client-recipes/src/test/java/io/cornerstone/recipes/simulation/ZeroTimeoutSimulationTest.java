@@ -59,7 +59,7 @@ class ZeroTimeoutSimulationTest {
   @Test
   void aLockThatIsTakenTimesOutAndNamesItsHolder() {
     Pair.run(pair -> {
-      try (CoordinatedHold unused = pair.bert.lock("a").acquire(WAIT)) {
+      try (CoordinatedHold _ = pair.bert.lock("a").acquire(WAIT)) {
         assertThatThrownBy(() -> pair.anna.lock("a").run(ZERO, hold -> {}))
             .isInstanceOf(TimeoutException.class)
             .hasMessageContainingAll("within 0 s", "bert");

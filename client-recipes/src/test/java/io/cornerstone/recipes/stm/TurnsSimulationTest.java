@@ -75,7 +75,7 @@ class TurnsSimulationTest {
   @Test
   void hungBodiesDelayOnlyTheirKeysAndNotForLong() {
     simulate(bank -> {
-      List<CompletableFuture<?>> unused = hangInTheirTurns(bank, 100);
+      List<CompletableFuture<?>> _ = hangInTheirTurns(bank, 100);
       var behind = bank.stm.run(Bank::transfer);
       Keyspace tenant = RevisionGuard.ordered(Namespace.of(bank.client, "tenant/"));
       var sameNames = Stm.of(tenant).run(Bank::transfer);
@@ -135,7 +135,7 @@ class TurnsSimulationTest {
   @Test
   void aLastAttemptAlwaysAsksTheServer() {
     simulate(bank -> {
-      List<CompletableFuture<?>> unused = hangInTheirTurns(bank, 5);
+      List<CompletableFuture<?>> _ = hangInTheirTurns(bank, 5);
       bank.commitAll(
           1, i -> bank.stm.withOptions(StmOptions.DEFAULT.withAttemptsMax(1)).run(Bank::transfer));
     });

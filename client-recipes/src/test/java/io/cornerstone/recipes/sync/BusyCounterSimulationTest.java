@@ -48,7 +48,7 @@ class BusyCounterSimulationTest {
   }
 
   private static void keepAdding(Counter counter, long amount, List<Long> numbers) {
-    var unused =
+    var _ =
         counter
             .add(amount)
             .thenAccept(numbers::add)

@@ -108,7 +108,7 @@ class DoubleBarrierSimulationTest {
               }
               Object result = method.invoke(target, arguments);
               if (result instanceof CompletableFuture<?> call) {
-                var unused = call.thenAccept(answer -> bytes.addAndGet(size(answer)));
+                var _ = call.thenAccept(answer -> bytes.addAndGet(size(answer)));
               }
               Class<?> part = method.getReturnType();
               boolean isPart =

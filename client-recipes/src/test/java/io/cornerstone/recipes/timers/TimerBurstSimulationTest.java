@@ -73,7 +73,7 @@ class TimerBurstSimulationTest {
         stage.setMany(group, 100, Schedule.at(NOON.minusSeconds(group.charAt(0))));
       }
       stage.timers.set("not due", Stage.at("12:10"), "");
-      var unused = handle(stage, 1, timer -> {});
+      var _ = handle(stage, 1, timer -> {});
       stage.world.await("all runs", () -> stage.runs.size() >= COUNT);
       stage.pass(2);
       assertThat(stage.runs)
@@ -102,7 +102,7 @@ class TimerBurstSimulationTest {
   void aTimerThatIsCancelledAfterTheReadDoesNotRun() {
     Stage.run(stage -> {
       stage.setMany("due", COUNT, SOON);
-      var unused =
+      var _ =
           handle(
               stage,
               1,

@@ -92,7 +92,7 @@ class TimerFaultsSimulationTest {
       instance.setClock(now().plusMillis(dice(4_000) - 2_000).toString());
       TimerStore store = new TimerStore(instance.coordinator().client(), KEYS);
       for (String key : RECURRING_KEYS) {
-        var unused = store.set(key, RECURRING, Bytes.of("same"));
+        var _ = store.set(key, RECURRING, Bytes.of("same"));
       }
       instance
           .coordinator()
@@ -123,7 +123,7 @@ class TimerFaultsSimulationTest {
           dice(4) == 0
               ? null
               : Schedule.at(now().plusSeconds(dice(5) - 2).truncatedTo(ChronoUnit.SECONDS));
-      var unused = ledger.call(caller.coordinator().client(), key, schedule);
+      var _ = ledger.call(caller.coordinator().client(), key, schedule);
     }
 
     Instance any() {
@@ -138,7 +138,7 @@ class TimerFaultsSimulationTest {
           SimulatedFault.LOST_CONNECTIONS);
       for (int step = 0; step < steps; step++) {
         if (running.size() < 2 || (running.size() < 4 && dice(5) == 0)) {
-          var unused = start();
+          var _ = start();
         }
         for (int i = dice(3); i > 0; i--) {
           call(any(), "key-" + (step / 6 + dice(2))); // Old keys come to rest.
@@ -152,7 +152,7 @@ class TimerFaultsSimulationTest {
     void disturb(int dice, Instance instance) {
       if (dice < 5) {
         running.remove(instance);
-        var unused = instance.terminate();
+        var _ = instance.terminate();
       } else if (dice < 8) {
         running.remove(instance);
         instance.process().kill();

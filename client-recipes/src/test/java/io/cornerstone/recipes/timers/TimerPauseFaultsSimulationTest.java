@@ -268,7 +268,7 @@ class TimerPauseFaultsSimulationTest {
     void disturb(int dice, Instance worker) {
       if (dice < 4) {
         workers.remove(worker);
-        var unused = worker.terminate();
+        var _ = worker.terminate();
       } else if (dice < 8) {
         workers.remove(worker);
         worker.process().kill();

@@ -258,7 +258,7 @@ final class ClientPlaces {
         new Flow.Subscriber<Object>() {
           @Override
           public void onSubscribe(Flow.Subscription subscription) {
-            var unused = taken.thenRun(subscription::cancel);
+            var _ = taken.thenRun(subscription::cancel);
             subscription.request(1);
           }
 
@@ -298,6 +298,6 @@ final class ClientPlaces {
   }
 
   private static String text(List<CacheChange<String>> changes) {
-    return changes.get(changes.size() - 1).after().orElseThrow().value();
+    return changes.getLast().after().orElseThrow().value();
   }
 }

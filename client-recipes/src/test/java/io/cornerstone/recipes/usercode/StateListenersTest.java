@@ -51,7 +51,7 @@ class StateListenersTest {
           List<LeaseState> states = new ArrayList<>();
           session.onState(states::add);
           world.await(cluster.newClient().leases().revoke(session.leaseId()));
-          var unused = new Mutex(session, "m").acquire();
+          var _ = new Mutex(session, "m").acquire();
           world.await("the last state", () -> !states.isEmpty());
           assertThat(states)
               .containsExactly(new LeaseState.Lost(LeaseState.LostCause.GONE_AT_SERVER));

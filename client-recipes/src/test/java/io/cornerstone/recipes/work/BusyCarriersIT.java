@@ -128,7 +128,7 @@ class BusyCarriersIT {
       }
       stops.put("a stage that call waits for", awaitedStage(coordinator));
       CompletableFuture<Void> work = new CompletableFuture<>();
-      var unused = coordinator.lock("async").acquire(WAIT).callAsync(() -> work);
+      var _ = coordinator.lock("async").acquire(WAIT).callAsync(() -> work);
       stops.put("the future of callAsync", work);
 
       occupyCarriers();

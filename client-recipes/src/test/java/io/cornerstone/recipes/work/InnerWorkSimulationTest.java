@@ -94,7 +94,7 @@ class InnerWorkSimulationTest {
           if (stop == Stop.OUTAGE) {
             world.cut(app.process(), cluster.members().get(0));
           } else if (stop == Stop.CLOSING) {
-            var unused = app.run(app.coordinator()::close);
+            var _ = app.run(app.coordinator()::close);
           }
           world.advance(Duration.ofSeconds(15));
 
@@ -105,12 +105,12 @@ class InnerWorkSimulationTest {
   /** Runs each kind inside the one before it. Each level swallows the interrupt. */
   private void nest(SimulatedWorker app, Coordinator coordinator, List<Inner> kinds) {
     if (kinds.isEmpty()) {
-      var unused = catchThrowable(() -> app.sleep(LONG));
+      var _ = catchThrowable(() -> app.sleep(LONG));
       return;
     }
     Inner first = kinds.get(0);
     App.Code rest = () -> nest(app, coordinator, kinds.subList(1, kinds.size()));
-    var unused = catchThrowable(() -> first.run(coordinator, first.name(), rest));
+    var _ = catchThrowable(() -> first.run(coordinator, first.name(), rest));
     seen.add(Thread.interrupted() ? "interrupted" : "not interrupted after " + first);
   }
 
@@ -123,7 +123,7 @@ class InnerWorkSimulationTest {
           for (int i = 0; i < 3 && !Thread.interrupted(); i++) {
             String account = "account" + i;
             seen.add(account);
-            var unused =
+            var _ =
                 catchThrowable(
                     () -> inner.run(app.coordinator(), account, () -> app.sleep(TIMEOUT)));
           }
@@ -210,7 +210,7 @@ class InnerWorkSimulationTest {
             work.run();
           }
         };
-    var unused = app.run(() -> kind.start(app.coordinator(), limits, first));
+    var _ = app.run(() -> kind.start(app.coordinator(), limits, first));
     world.advance(Duration.ofMillis(500));
     kind.trigger(app.coordinator(), limits);
     world.advance(Duration.ofMillis(700));

@@ -192,7 +192,7 @@ class OddFailuresSimulationTest {
             thrown.add(catchThrowable(oddity::raise));
             throw (Exception) thrown.get(0);
           };
-      var unused =
+      var _ =
           scene.anna.run(
               () -> thrown.add(catchThrowable(() -> scene.anna.coordinator.once("o", work))));
       scene.pass(2);

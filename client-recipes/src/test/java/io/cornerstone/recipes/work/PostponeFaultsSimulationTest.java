@@ -151,12 +151,12 @@ class PostponeFaultsSimulationTest {
           SimulatedFault.LOST_CONNECTIONS);
       for (int step = 0; step < 80; step++) {
         while (running.size() < 2) {
-          var unused = start();
+          var _ = start();
         }
         int victim = dice(running.size());
         switch (dice(30)) {
           case 0 -> {
-            var unused = running.remove(victim).terminate();
+            var _ = running.remove(victim).terminate();
           }
           case 1 -> running.remove(victim).process().kill();
           case 2 -> running.get(victim).process().pause(TTL.plusSeconds(dice(3)));

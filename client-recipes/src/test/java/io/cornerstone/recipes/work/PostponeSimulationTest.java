@@ -59,7 +59,7 @@ class PostponeSimulationTest {
               cluster,
               CoordinatorOptions.DEFAULT.withInstanceName("a").withInterceptor(this::note));
       this.coordinator = instance.coordinator();
-      var unused = coordinator.client().observe(this);
+      var _ = coordinator.client().observe(this);
     }
 
     private void note(WorkInterceptor.Invocation work) throws Exception {

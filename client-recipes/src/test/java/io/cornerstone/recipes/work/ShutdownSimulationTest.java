@@ -107,7 +107,7 @@ class ShutdownSimulationTest {
           Instance first = fleet.begin(kind, Limits.NONE);
           world.advance(LONG.minusSeconds(14)); // The closing ends about two seconds before it.
           first.coordinator().close();
-          var unused = fleet.deploy(kind, "b", Limits.NONE);
+          var _ = fleet.deploy(kind, "b", Limits.NONE);
           world.advance(HAND_OVER);
 
           assertThat(fleet.starts).containsExactly("a #1", "b #1");
@@ -123,7 +123,7 @@ class ShutdownSimulationTest {
           Fleet fleet = new Fleet(world);
           Limits limits = new Limits(Optional.of(Duration.ofSeconds(4)), Duration.ZERO);
           world.await(fleet.begin(kind, limits).terminate());
-          var unused = fleet.deploy(kind, "b", limits);
+          var _ = fleet.deploy(kind, "b", limits);
           world.advance(HAND_OVER);
 
           assertThat(fleet.starts).containsExactly("a #1", "b #2");

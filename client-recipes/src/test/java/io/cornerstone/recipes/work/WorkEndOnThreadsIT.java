@@ -84,7 +84,7 @@ class WorkEndOnThreadsIT implements RecipeObserver {
         CoordinatorOptions.DEFAULT
             .withThreadFactory(factory)
             .withCloseTimeout(Duration.ofMillis(400));
-    try (Registration unused = client.observe(this)) {
+    try (Registration _ = client.observe(this)) {
       try (Coordinator coordinator = Coordinator.of(client, options)) {
         ThrowingCallable start = () -> kind.start(coordinator, limits, this::work);
         factory.newThread(() -> call.complete(Optional.ofNullable(catchThrowable(start)))).start();
@@ -119,7 +119,7 @@ class WorkEndOnThreadsIT implements RecipeObserver {
     Execution.onStop(() -> stoppedAt.complete(System.nanoTime()));
     boolean isStoppedAlready = Execution.isStoppedHere(); // The interrupt then has not waited.
     begun.complete(null);
-    var unused = catchThrowable(new CountDownLatch(1)::await);
+    var _ = catchThrowable(new CountDownLatch(1)::await);
     interruptDelay.complete(
         isStoppedAlready
             ? ChronoUnit.FOREVER.getDuration()

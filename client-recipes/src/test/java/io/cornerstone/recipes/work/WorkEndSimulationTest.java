@@ -216,7 +216,7 @@ class WorkEndSimulationTest {
       CoordinatorOptions options =
           CoordinatorOptions.DEFAULT.withInstanceName(name).withInterceptor(this::observe);
       SimulatedWorker app = SimulatedWorker.start(world, cluster, options, threads);
-      var unused = app.coordinator().client().observe(this);
+      var _ = app.coordinator().client().observe(this);
       return app;
     }
 
@@ -260,7 +260,7 @@ class WorkEndSimulationTest {
       kind.trigger(second.coordinator(), moment.limits());
       world.advance(Duration.ofMillis(500));
       assertThat(isFirstRunning).isTrue();
-      var unusedSecondCall = start(second);
+      var _ = start(second);
       world.advance(Duration.ofMillis(500));
 
       if (moment.exceedsTimeout()) {
@@ -273,7 +273,7 @@ class WorkEndSimulationTest {
         world.advance(Duration.ofMillis(Moment.SESSION_LOST.millis));
       }
       if (moment.isClosing()) {
-        var unused = first.run(first.coordinator()::close);
+        var _ = first.run(first.coordinator()::close);
       }
       world.advance(Duration.ofMillis(moment.millis));
       momentCame.complete(null);

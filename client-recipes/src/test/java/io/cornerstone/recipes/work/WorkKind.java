@@ -138,9 +138,9 @@ enum WorkKind {
     AsyncLock access = LockAccess.get().withoutThread(lock);
     Client client = access.context().client();
     AsyncEntry entry = Blocking.get(client, access.enterAlone(Duration.ofMinutes(2))).orElseThrow();
-    var unused = entry.begin(() -> {});
+    var _ = entry.begin(() -> {});
     Throwable thrown;
-    try (Registration unusedLoan = entry.lendToThread()) {
+    try (Registration _ = entry.lendToThread()) {
       thrown = catchThrowable(work::run);
     }
     Throwable ofLock = Blocking.get(client, entry.leave(null)).orElse(null);

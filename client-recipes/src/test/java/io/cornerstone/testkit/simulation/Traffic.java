@@ -66,7 +66,7 @@ public final class Traffic {
             config,
             ClientLoop.seams(threads, address -> new Counted(network.connect(address))),
             new ProcessExecutor(threads));
-    var unused =
+    var _ =
         client.observe(
             new ClientObserver() {
               @Override

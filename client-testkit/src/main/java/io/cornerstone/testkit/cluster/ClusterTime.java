@@ -82,7 +82,7 @@ public final class ClusterTime {
     RunningMember leader = leader();
     Set<Long> kept = renewed(leader);
     // If another member takes over, it starts all lifetimes again, as in etcd.
-    var unused =
+    var _ =
         Waiting.join(
             leader
                 .renewDuring(() -> time.advance(by), kept)
@@ -176,7 +176,7 @@ public final class ClusterTime {
    */
   static void startClocks(JvmMember member) {
     if (member.isRunning() && !member.isDown() && member.server().isLeader()) {
-      var unused = leases(member.run().member(), ttl -> true);
+      var _ = leases(member.run().member(), ttl -> true);
     }
   }
 

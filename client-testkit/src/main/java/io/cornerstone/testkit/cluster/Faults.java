@@ -385,7 +385,7 @@ public final class Faults implements Timeline.Source {
     long revision = Waiting.join(kv.get("a")).header().revision();
     note("the store is compacted at revision " + revision);
     try {
-      var unused = Waiting.join(kv.compact(revision));
+      var _ = Waiting.join(kv.compact(revision));
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof CompactedException)) { // Nothing was written since the last.
         throw e;
@@ -411,7 +411,7 @@ public final class Faults implements Timeline.Source {
   /** Moves the leadership to a member, and waits until it leads. */
   public void moveLeader(TestMember to) {
     note("the leadership moves to " + to.name());
-    var unused = membership.moveLeader(List.of(to));
+    var _ = membership.moveLeader(List.of(to));
   }
 
   /**

@@ -37,7 +37,7 @@ final class Restores {
       String leader = cluster.awaitLeader().ownEndpoint();
       cluster.awaitApplied(member -> member.ownEndpoint().equals(leader));
       var maintenance = cluster.admin().maintenance().withTimeout(TestCluster.PATIENCE);
-      var unused = Waiting.join(maintenance.snapshot(leader, backup.directory().resolve(SNAPSHOT)));
+      var _ = Waiting.join(maintenance.snapshot(leader, backup.directory().resolve(SNAPSHOT)));
     } else {
       whileDown(member -> Directories.copy(member.dataDir(), copyOf(member, backup)));
     }

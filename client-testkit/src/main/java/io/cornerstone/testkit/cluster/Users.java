@@ -45,7 +45,7 @@ record Users(Auth auth) {
 
   private static void unlessMissing(CompletableFuture<?> deletion, EtcdError missing) {
     try {
-      var unused = Waiting.join(deletion);
+      var _ = Waiting.join(deletion);
     } catch (CompletionException e) {
       if (!(e.getCause() instanceof EtcdException refused)
           || !refused.error().equals(Optional.of(missing))) {

@@ -61,7 +61,7 @@ public final class EngineContainer implements AutoCloseable {
   public void kill() {
     try {
       docker.killContainerCmd(id).exec();
-      var unused =
+      var _ =
           docker
               .waitContainerCmd(id)
               .exec(new WaitContainerResultCallback())

@@ -198,7 +198,7 @@ public final class ClusterExtension
         Warnings.log("the cluster starts after the test's constructor, because of " + e, null);
         return;
       }
-      var unused = opened(scope.context(), scope, TestCluster.class, () -> cluster);
+      var _ = opened(scope.context(), scope, TestCluster.class, () -> cluster);
     }
     beforeAll(context);
   }
@@ -273,7 +273,7 @@ public final class ClusterExtension
       started.restartAll();
       loginWarning(scope).check(started);
     } else if (scope.setup().config().clientPort().isPresent()) {
-      var unused = ofOwnCluster(TestCluster.class, context, scope);
+      var _ = ofOwnCluster(TestCluster.class, context, scope);
     }
   }
 
@@ -286,7 +286,7 @@ public final class ClusterExtension
             .getStore(NAMESPACE)
             .getOrComputeIfAbsent(
                 scope.key(LoginWarning.class),
-                unused -> new LoginWarning(scope.setup().config()),
+                _ -> new LoginWarning(scope.setup().config()),
                 LoginWarning.class));
   }
 
@@ -364,7 +364,7 @@ public final class ClusterExtension
     Owned owned =
         owner
             .getStore(NAMESPACE)
-            .getOrComputeIfAbsent(scope.key(type), unused -> new Owned(open.get()), Owned.class);
+            .getOrComputeIfAbsent(scope.key(type), _ -> new Owned(open.get()), Owned.class);
     return type.cast(requireNonNull(owned).resource());
   }
 

@@ -84,7 +84,7 @@ record NamespacedLeases(Leases leases, Set<LeaseId> granted) implements Leases {
    */
   private static <T> CompletableFuture<T> mapped(CompletableFuture<T> call, UnaryOperator<T> map) {
     CompletableFuture<T> result = call.newIncompleteFuture();
-    var unusedAnswer =
+    var _ =
         call.whenComplete((answer, failure) -> {
           if (failure == null) {
             result.complete(map.apply(answer));
@@ -92,7 +92,7 @@ record NamespacedLeases(Leases leases, Set<LeaseId> granted) implements Leases {
             result.completeExceptionally(failure);
           }
         });
-    var unusedEnd =
+    var _ =
         result.whenComplete((answer, failure) -> {
           if (failure != null) {
             call.cancel(false); // Has no effect if the call itself has failed.

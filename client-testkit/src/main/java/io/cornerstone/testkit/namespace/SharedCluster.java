@@ -181,7 +181,7 @@ final class SharedCluster {
   private void forget(long start, long revision) {
     long unneeded = history.close(start, revision);
     if (isOurs && unneeded > 0) {
-      var unused = cleaner.kv().compact(unneeded); // If it fails, a later one removes more.
+      var _ = cleaner.kv().compact(unneeded); // If it fails, a later one removes more.
     }
   }
 

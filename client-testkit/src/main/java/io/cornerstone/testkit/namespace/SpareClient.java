@@ -42,7 +42,7 @@ final class SpareClient implements AutoCloseable {
   private Client connected() {
     Client client = connect.get();
     // The first call opens the connection. Its result does not matter.
-    var unused = client.kv().get("a").handle((got, failure) -> failure == null);
+    var _ = client.kv().get("a").handle((got, failure) -> failure == null);
     return client;
   }
 
@@ -61,7 +61,7 @@ final class SpareClient implements AutoCloseable {
     if (!isClosed) {
       isClosed = true;
       thread.shutdown();
-      var unused =
+      var _ =
           Waiting.join(
               next.handle((client, failure) -> {
                 if (failure == null) {

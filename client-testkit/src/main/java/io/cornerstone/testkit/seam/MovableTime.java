@@ -75,7 +75,7 @@ public final class MovableTime implements Clock {
       real.cancel();
       executor.execute(this::run);
       try {
-        var unused = done.await(TASK_SECONDS_MAX, TimeUnit.SECONDS);
+        var _ = done.await(TASK_SECONDS_MAX, TimeUnit.SECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

@@ -66,7 +66,7 @@ public final class RunningTime implements ClientClock {
         new Thread(
             () -> {
               while (true) {
-                long unused = time.nanos();
+                long _ = time.nanos();
                 LockSupport.parkNanos(READING_NANOS);
               }
             },

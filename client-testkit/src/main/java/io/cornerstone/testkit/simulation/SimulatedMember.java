@@ -272,7 +272,7 @@ public final class SimulatedMember extends SimulatedMachine {
     life = started;
     world.log("%s starts", name());
     member.start();
-    var unused = member.ready().thenRun(() -> serve(started));
+    var _ = member.ready().thenRun(() -> serve(started));
     world.events().after(READY_WAIT_NANOS, () -> serve(started));
   }
 

@@ -52,7 +52,7 @@ class DiskFaultsIT {
             TestMember::kill, TestMember::stop, m -> cluster.faults().kill(m).close())) {
       TestMember follower = cluster.awaitFollower();
       try (Fault hung = cluster.faults().hungDisk(follower)) {
-        var unused = client.kv().put("a", "b");
+        var _ = client.kv().put("a", "b");
         awaitHangingThread(cluster);
         end.accept(follower);
         assertThat(follower.isRunning()).isFalse();
@@ -71,8 +71,8 @@ class DiskFaultsIT {
     TestCluster cluster = TestCluster.start(1);
     try (cluster;
         Client client = cluster.newClient()) {
-      var unusedFault = cluster.faults().hungDisk(cluster.member(0));
-      var unusedPut = client.kv().put("a", "b");
+      var _ = cluster.faults().hungDisk(cluster.member(0));
+      var _ = client.kv().put("a", "b");
       awaitHangingThread(cluster);
     }
     assertThat(cluster.member(0).isRunning()).isFalse();

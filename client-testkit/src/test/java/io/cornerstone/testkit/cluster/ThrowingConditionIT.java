@@ -34,7 +34,7 @@ class ThrowingConditionIT {
   @Test
   void aConditionMayDeclareCheckedExceptions() {
     try (Client client = cluster.newClient()) {
-      var unused = client.kv().put("a", "b");
+      var _ = client.kv().put("a", "b");
       cluster.await("the key", () -> client.kv().get("a").get().first().isPresent());
     }
   }

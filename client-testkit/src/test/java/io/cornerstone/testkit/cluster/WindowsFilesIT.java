@@ -63,7 +63,7 @@ class WindowsFilesIT {
     ServerConfig second = members("second").get(0);
     SnapshotRestore.from(backup).run(second);
 
-    try (EmbeddedServer unused = EmbeddedServer.start(second);
+    try (EmbeddedServer _ = EmbeddedServer.start(second);
         Client client = connect(second)) {
       assertThat(client.kv().get("a").join().first().orElseThrow().value().utf8())
           .isEqualTo("saved");

@@ -57,7 +57,7 @@ class FixedPortIT {
       assertThat(cluster.endpoints()).singleElement().asString().endsWith(":" + port);
       client.kv().withTimeout(TestCluster.PATIENCE).put("a", "b").join();
       if (hasLinkFaults) {
-        try (Fault unused = cluster.faults().clients(cluster.member(0)).drop()) {
+        try (Fault _ = cluster.faults().clients(cluster.member(0)).drop()) {
           assertThatThrownBy(client.kv().withTimeout(Duration.ofMillis(200)).get("a")::join)
               .hasCauseInstanceOf(EtcdException.class);
         }
@@ -125,7 +125,7 @@ class FixedPortIT {
         TestClusterConfig.DEFAULT
             .withBackend(new Backend.InJvm())
             .withClientPort(TestPorts.some(1).get(0));
-    try (TestCluster unused = TestCluster.start(config)) {
+    try (TestCluster _ = TestCluster.start(config)) {
       assertThatThrownBy(() -> TestCluster.start(config)).hasMessageContaining("@Nested");
     }
   }

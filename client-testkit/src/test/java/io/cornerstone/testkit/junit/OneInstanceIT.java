@@ -118,7 +118,7 @@ class OneInstanceIT {
   @Test
   void aDisabledClassStartsNoCluster() throws IOException {
     // A start would fail, since the port is taken.
-    try (ServerSocket unused = new ServerSocket(PORT, 1, InetAddress.getLoopbackAddress())) {
+    try (ServerSocket _ = new ServerSocket(PORT, 1, InetAddress.getLoopbackAddress())) {
       Cases.assertPass(SwitchedOff.class, 0);
     }
   }
@@ -214,7 +214,7 @@ class OneInstanceIT {
   }
 
   private static boolean isListening() {
-    try (Socket unused = new Socket(InetAddress.getLoopbackAddress(), PORT)) {
+    try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), PORT)) {
       return true;
     } catch (IOException e) {
       return false;

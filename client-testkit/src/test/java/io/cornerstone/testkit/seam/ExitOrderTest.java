@@ -14,7 +14,7 @@ class ExitOrderTest {
   void stopsWhenEachUserIsClosedOrRemoved() {
     ExitOrder order = new ExitOrder(Duration.ofSeconds(30), () -> 0);
     AtomicInteger checksUntilClosed = new AtomicInteger(3);
-    var unused = order.addUser(() -> checksUntilClosed.decrementAndGet() > 0);
+    var _ = order.addUser(() -> checksUntilClosed.decrementAndGet() > 0);
     order.addUser(() -> true).run();
     AtomicInteger leftAtStop = new AtomicInteger(-1);
 
@@ -28,7 +28,7 @@ class ExitOrderTest {
     AtomicLong hours = new AtomicLong();
     ExitOrder order =
         new ExitOrder(Duration.ofHours(2), () -> TimeUnit.HOURS.toNanos(hours.getAndIncrement()));
-    var unused = order.addUser(() -> true);
+    var _ = order.addUser(() -> true);
     AtomicBoolean isStopped = new AtomicBoolean();
 
     order.afterUsers(() -> isStopped.set(true));

@@ -302,7 +302,7 @@ class BurstSimulationTest {
     Burst(int size, IntFunction<CompletableFuture<?>> call) {
       for (int i = 0; i < size; i++) {
         calls.add(call.apply(i));
-        var unused = calls.getLast().whenComplete((_, _) -> ended.incrementAndGet());
+        var _ = calls.getLast().whenComplete((_, _) -> ended.incrementAndGet());
       }
     }
 

@@ -55,7 +55,7 @@ class ClientSimulationTest {
     for (String name : List.of("anna", "bert", "carl")) {
       SimulatedProcess process = world.process(name);
       Client client = history.record(name, process.connect(cluster));
-      Watcher unused = client.watch().prefix("").from(1).listen(event -> {});
+      Watcher _ = client.watch().prefix("").from(1).listen(event -> {});
       writers.add(new Writer(client, process.executor(), world.random()));
     }
     writers.forEach(Writer::next);
@@ -87,12 +87,11 @@ class ClientSimulationTest {
 
     void next() {
       if (!isOver) {
-        var unused =
+        var _ =
             request()
                 .whenComplete((answer, failure) -> {
                   done += failure == null ? 1 : 0;
-                  var unusedTimer =
-                      executor.schedule(this::next, random.nextInt(200), TimeUnit.MILLISECONDS);
+                  var _ = executor.schedule(this::next, random.nextInt(200), TimeUnit.MILLISECONDS);
                 });
       }
     }

@@ -90,7 +90,7 @@ class SimulationTest {
             TestSeeds.vary(1),
             world -> {
               Client client = world.cluster(1).newClient();
-              var unused = client.kv().get("a").join();
+              var _ = client.kv().get("a").join();
             });
 
     assertThat(failure).hasMessageContaining("Use world.await(future)");
@@ -152,8 +152,7 @@ class SimulationTest {
       SimulatedProcess worker = world.process("worker");
       Client client = worker.connect(world.cluster(1));
       AtomicInteger runs = new AtomicInteger();
-      var unused =
-          worker.executor().scheduleAtFixedRate(runs::incrementAndGet, 1, 1, TimeUnit.SECONDS);
+      var _ = worker.executor().scheduleAtFixedRate(runs::incrementAndGet, 1, 1, TimeUnit.SECONDS);
       world.advance(Duration.ofSeconds(5));
       worker.executor().shutdown();
       int before = runs.get();
@@ -190,7 +189,7 @@ class SimulationTest {
       SimulatedCluster cluster = world.cluster(1);
       Client client = cluster.newClient();
       cluster.members().get(0).kill();
-      var unused = client.kv().withTimeout(Duration.ofMinutes(1)).get("a");
+      var _ = client.kv().withTimeout(Duration.ofMinutes(1)).get("a");
       world.advance(Duration.ofMinutes(1));
       assertThat(world.clients().connections()).isLessThan(3);
     });

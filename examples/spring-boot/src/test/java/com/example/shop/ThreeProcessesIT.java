@@ -178,7 +178,7 @@ class ThreeProcessesIT {
     Instant start = Instant.now();
     until("a leader", () -> isAfter(events("count begins()"), start));
     List<Event> counts = events("count begins()");
-    return counts.get(counts.size() - 1).instance();
+    return counts.getLast().instance();
   }
 
   /**

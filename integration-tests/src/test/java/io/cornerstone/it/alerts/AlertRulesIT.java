@@ -118,7 +118,7 @@ class AlertRulesIT {
         1,
         world -> {
           Client client = world.process("app").connect(world.cluster(1));
-          var unused = client.observe(new MicrometerObserver(registry));
+          var _ = client.observe(new MicrometerObserver(registry));
           LeaderTask task =
               Coordinator.of(client)
                   .lead(
@@ -163,7 +163,7 @@ class AlertRulesIT {
           instance.newClient(ClientConfig.DEFAULT.withCallTimeout(TestCluster.PATIENCE))) {
         Eventually.holds(() ->
             instance.failureTolerance().filter(known -> known.zones().isPresent()).isPresent());
-        var unused = get(url.resolve("/readyz"));
+        var _ = get(url.resolve("/readyz"));
         client.maintenance().raise(new Alarm(7, Alarm.Kind.NO_SPACE)).join();
         return get(url.resolve("/metrics"));
       }
@@ -184,7 +184,7 @@ class AlertRulesIT {
         1,
         world -> {
           Client client = world.process("app").connect(world.cluster(1));
-          var unused = client.observe(new MicrometerObserver(registry));
+          var _ = client.observe(new MicrometerObserver(registry));
           Coordinator coordinator = Coordinator.of(client);
           CoordinatedQueue<String> photos = coordinator.queue("photos", Codec.UTF8);
           photos.onItem(1, Integer::parseInt);

@@ -67,7 +67,7 @@ class HungHandlerAlertIT {
             PrometheusConfig.DEFAULT, new PrometheusRegistry(), new SimulatedClock(world));
     targets.put(process, registry);
     Client client = process.connect(cluster);
-    var unused = client.observe(new MicrometerObserver(registry));
+    var _ = client.observe(new MicrometerObserver(registry));
     return Coordinator.of(client);
   }
 

@@ -151,7 +151,7 @@ final class ClosedListenerIT {
               case NEW_SESSION -> keeper.onSession(current -> call());
             };
     List<Registration> both = List.of(listen.get(), listen.get());
-    Future<?> unused =
+    Future<?> _ =
         switch (kind) {
           case HOLD_LOST -> subject.client().kv().delete(hold.key());
           case RELEASE_REQUESTED ->
@@ -172,7 +172,7 @@ final class ClosedListenerIT {
     Hold hold = new Mutex(subject.session(), subject.name()).acquire().join();
     resources.push(hold.onLost(cause -> call()));
     resources.push(hold.onLost(cause -> call()));
-    Future<?> unused = subject.client().kv().delete(hold.key());
+    Future<?> _ = subject.client().kv().delete(hold.key());
     closeAndRelease(hold::release, closing);
     assertLaterCalls(closing == Closing.NEVER);
   }

@@ -187,7 +187,7 @@ final class ListenerKinds {
             PUT,
             (s, call) -> {
               Cache<String> cache = cache(s);
-              Registration unused = cache.listen(changes -> call.run());
+              Registration _ = cache.listen(changes -> call.run());
               return cache;
             }),
         new Kind(

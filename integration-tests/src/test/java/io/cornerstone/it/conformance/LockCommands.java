@@ -206,7 +206,7 @@ final class LockCommands {
       if (target.kv().range(request).getCount() == count) {
         return List.of();
       }
-      var unused = nothing.poll(POLL_MILLIS); // A pause between two reads.
+      var _ = nothing.poll(POLL_MILLIS); // A pause between two reads.
     }
     throw new AssertionError("timed out: " + words);
   }

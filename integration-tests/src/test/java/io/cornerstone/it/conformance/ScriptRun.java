@@ -100,7 +100,7 @@ final class ScriptRun implements AutoCloseable {
   private List<String> fill(Words words) {
     for (int i = 0; i < words.number(2); i++) {
       Words put = new Words("put " + words.text(1) + i + " " + words.text(3), show.base());
-      var unused = target.kv().put(KvCommands.put(put).build());
+      var _ = target.kv().put(KvCommands.put(put).build());
     }
     return List.of();
   }

@@ -139,8 +139,7 @@ enum Target {
       for (LeaseStatus lease :
           leases.leaseLeases(LeaseLeasesRequest.getDefaultInstance()).getLeasesList()) {
         try {
-          var unused =
-              leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease.getID()).build());
+          var _ = leases.leaseRevoke(LeaseRevokeRequest.newBuilder().setID(lease.getID()).build());
         } catch (StatusRuntimeException e) {
           if (e.getStatus().getCode() != Status.Code.NOT_FOUND) { // It may have expired by now.
             throw e;

@@ -57,7 +57,7 @@ class BehindRelayIT {
       }
       for (String wrong : List.of("", "other.test")) {
         try (Client client = Client.connect(tlsTo(tunnel, wrong))) {
-          var unused = client.kv().get("key");
+          var _ = client.kv().get("key");
           Eventually.holds(() ->
               client
                   .diagnose()

@@ -53,7 +53,7 @@ class BlockedProbesIT {
       List<Waits> all = List.of(new Waits(owner, patient), new Waits(owner, hasty));
       link.throttle(25_000);
       String value = "x".repeat(400_000);
-      var unused = hasty.kv().put("large", value);
+      var _ = hasty.kv().put("large", value);
       patient.kv().withTimeout(LONG).put("large", value).join();
       all.forEach(Waits::assertServedAfterTheOwner);
     }

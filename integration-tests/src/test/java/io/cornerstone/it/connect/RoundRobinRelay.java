@@ -34,7 +34,7 @@ public final class RoundRobinRelay implements AutoCloseable {
   public RoundRobinRelay(int host, int port, List<String> targets) throws IOException {
     this.listener = new ServerSocket(port, 50, InetAddress.getByName("127.0.0." + host));
     this.targets = targets;
-    var unused = threads.submit(this::acceptAll);
+    var _ = threads.submit(this::acceptAll);
   }
 
   public int port() {
@@ -59,7 +59,7 @@ public final class RoundRobinRelay implements AutoCloseable {
       Socket caller = listener.accept();
       open.add(caller);
       URI target = URI.create(targets.get(accepted.getAndIncrement() % targets.size()));
-      var unused = threads.submit(() -> serve(caller, target));
+      var _ = threads.submit(() -> serve(caller, target));
     }
   }
 
@@ -67,7 +67,7 @@ public final class RoundRobinRelay implements AutoCloseable {
     try (caller;
         Socket server = new Socket(target.getHost(), target.getPort())) {
       AtomicLong usedAt = new AtomicLong(System.nanoTime());
-      var unused = threads.submit(() -> copy(server, caller, usedAt));
+      var _ = threads.submit(() -> copy(server, caller, usedAt));
       return copy(caller, server, usedAt);
     } finally {
       open.remove(caller);

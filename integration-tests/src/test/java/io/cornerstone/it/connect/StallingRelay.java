@@ -150,7 +150,7 @@ final class StallingRelay implements AutoCloseable {
 
   /** Each task ends with the exception of a closed socket. */
   private void run(Callable<Void> task) {
-    var unused = threads.submit(task);
+    var _ = threads.submit(task);
   }
 
   @Override

@@ -135,7 +135,7 @@ class ConsoleBrowserIT {
   void thePageOfASemaphoreFollowsItsNumberOfPermits() throws Exception {
     try (Coordinator anna = instance("anna")) {
       CoordinatedSemaphore uploads = anna.semaphore("uploads", 3);
-      var unused = uploads.async().acquire(3).join();
+      var _ = uploads.async().acquire(3).join();
       CompletableFuture<Hold> waiter = uploads.async().acquire();
       browser.open(console.url(), "locks?prefix=uploads");
       browser.click("uploads");

@@ -66,7 +66,7 @@ class ConsoleViewerIT {
     }
     client.txn().then(Op.put("a", ""), Op.put("a0", "")).commit().join();
     AtomicInteger reads = new AtomicInteger();
-    var unused =
+    var _ =
         client.observe(
             new ClientObserver() {
               @Override

@@ -90,7 +90,7 @@ record KitRows(Rows rows) {
           WatchedEvents events = new WatchedEvents();
           long revision = client.kv().put("other", "value").join().revision();
           client.watch().key("key").listen(events).created().join();
-          var unused = client.kv().put("key", "value");
+          var _ = client.kv().put("key", "value");
           events.await(time, revision + 1);
           assertThat(events.events()).hasSize(1);
         });

@@ -68,7 +68,7 @@ final class Rig {
 
   /** Blocks the calling thread for {@link #WHILE}. */
   void work() throws InterruptedException {
-    boolean unused = Environment.of(client).await(new CompletableFuture<>(), WHILE.toNanos());
+    boolean _ = Environment.of(client).await(new CompletableFuture<>(), WHILE.toNanos());
   }
 
   /** Asserts that a call waits until its obstacle is removed, and then returns normally. */

@@ -122,7 +122,7 @@ class PublishersIT {
     AtomicLong left = new AtomicLong(count);
     Runnable feed =
         () -> {
-          CompletableFuture<?> unused =
+          CompletableFuture<?> _ =
               left.getAndDecrement() > 0
                   ? writer.put(prefix + key, "")
                   : CompletableFuture.runAsync(own::close, feeder);
@@ -132,7 +132,7 @@ class PublishersIT {
         .key(key)
         .from(next)
         .publish(1)
-        .subscribe(subscriber == null ? null : new Tap<>(subscriber, unused -> {}, feed));
+        .subscribe(subscriber == null ? null : new Tap<>(subscriber, _ -> {}, feed));
     feed.run();
   }
 

@@ -46,7 +46,7 @@ record Step(String path, String body, int linesMax, @Nullable Difference differe
         if (request.matches()) {
           steps.add(of(request));
         } else if (difference.matches()) {
-          steps.add(steps.remove(steps.size() - 1).with(difference));
+          steps.add(steps.removeLast().with(difference));
         } else if (!line.isEmpty() && !line.startsWith("#")) {
           throw new IllegalArgumentException("invalid line: " + line);
         }

@@ -112,9 +112,9 @@ abstract class InspectorContract {
   void followsALockThroughARequestAndAHandOver() throws Exception {
     String name = "locks/report";
     Hold first = new Mutex(session, name, "process 1").acquire().join();
-    var unusedSecond = new Mutex(session, name, "second").acquire();
+    var _ = new Mutex(session, name, "second").acquire();
     awaitParticipants(name, 2);
-    var unusedThird = new Mutex(session, name, "third").acquire();
+    var _ = new Mutex(session, name, "third").acquire();
     Recipe lock = awaitParticipants(name, 3);
     assertThat(lock.kinds()).containsExactly(LOCK, ELECTION);
     assertThat(values(lock.holders())).containsExactly("process 1");
@@ -122,7 +122,7 @@ abstract class InspectorContract {
 
     Timeline timeline = inspector.timeline(lock.id());
     BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
-    try (Watcher unused =
+    try (Watcher _ =
         client.watch().range(lock.id().range()).from(timeline.revision() + 1).listen(events::add)) {
       CompletableFuture<Boolean> released =
           inspector.askToRelease(lock.holders().get(0), "deploy", MINUTE);
@@ -143,7 +143,7 @@ abstract class InspectorContract {
   void aSemaphoreAdmitsWholeRequestsInOrder() {
     Semaphore semaphore = new Semaphore(session, "pool", 3);
     semaphore.acquire(2).join();
-    var unused = semaphore.acquire(2);
+    var _ = semaphore.acquire(2);
 
     Recipe pool = awaitParticipants("pool", 2);
 
@@ -156,7 +156,7 @@ abstract class InspectorContract {
   @Test
   void eachContenderOfASemaphoreIsJudgedByItsOwnNumber() {
     new Semaphore(session, "resized", 1).acquire().join();
-    var unused = new Semaphore(session, "resized", 1).acquire();
+    var _ = new Semaphore(session, "resized", 1).acquire();
     awaitParticipants("resized", 2);
     Hold raised = new Semaphore(session, "resized", 3).acquire().join();
 
@@ -169,7 +169,7 @@ abstract class InspectorContract {
   @Test
   void theNoteOfANestedWaiterIsNoRecipeAndNoParticipant() {
     new Mutex(session, "inner").acquire().join();
-    var unused = WaitNotes.write(session, List.of("inner"), new WaitNote(List.of("outer"), 0));
+    var _ = WaitNotes.write(session, List.of("inner"), new WaitNote(List.of("outer"), 0));
     KeyRange notes = KeyRange.prefix(WaitNote.prefix("inner"));
     while (client.kv().get(notes).join().count() == 0) {
       Thread.onSpinWait(); // Each turn waits for the cluster, and the test has a timeout.
@@ -183,7 +183,7 @@ abstract class InspectorContract {
   void readersHoldBesideAWriterThatHasBecomeOne() {
     ReadWriteLock lock = new ReadWriteLock(session, "rw");
     WriteHold writer = lock.acquireWrite().join();
-    var unused = lock.acquireRead();
+    var _ = lock.acquireRead();
     assertThat(awaitParticipants("rw", 2).holders())
         .extracting(Participant::mode)
         .containsExactly("write");
@@ -392,7 +392,7 @@ abstract class InspectorContract {
     QueueOptions once = QueueOptions.DEFAULT.withDeliveriesMax(1);
     try (SessionKeeper sessions = SessionKeeper.start(client, MINUTE);
         WorkQueue<String> queue = new WorkQueue<>(sessions, "q", Codec.UTF8, once);
-        Watcher unused = client.watch().range(KeyRange.prefix("q/")).from(start).listen(counter)) {
+        Watcher _ = client.watch().range(KeyRange.prefix("q/")).from(start).listen(counter)) {
       List.of("a", "b", "c").forEach(payload -> queue.put(payload).join());
       queue.take().join().ack().join();
       queue.take().join().nack().join();

@@ -49,13 +49,13 @@ class SelfDescriptionIT {
 
   private static Session session(Coordinator coordinator) {
     CompletableFuture<Session> first = new CompletableFuture<>();
-    var unused = coordinator.sessions().onSession(first::complete);
+    var _ = coordinator.sessions().onSession(first::complete);
     return first.join();
   }
 
   private static AtomicInteger countWrites(Client client) {
     AtomicInteger count = new AtomicInteger();
-    var unused =
+    var _ =
         client.observe(
             new ClientObserver() {
               @Override

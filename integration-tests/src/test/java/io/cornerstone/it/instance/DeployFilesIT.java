@@ -46,7 +46,7 @@ class DeployFilesIT {
   void buildImage() throws IOException {
     pods = new Pods(directory);
     List<String> words = List.of(instruction("COPY").split(" "));
-    Path target = Files.createDirectories(Path.of(inPod(words.get(words.size() - 1), 0)));
+    Path target = Files.createDirectories(Path.of(inPod(words.getLast(), 0)));
     for (String source : words.subList(0, words.size() - 1)) {
       Path file = Pods.ROOT.resolve(source);
       Files.copy(file, target.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
@@ -216,7 +216,7 @@ class DeployFilesIT {
 
     for (Pod pod : old) {
       fresh.add(deployment.start(pod.host() + 10));
-      deployment.awaitProbes(fresh.get(fresh.size() - 1));
+      deployment.awaitProbes(fresh.getLast());
       deployment.stop(pod);
     }
 
@@ -347,7 +347,7 @@ class DeployFilesIT {
     Workload(String file, List<String> command) throws IOException {
       List<Object> documents = documents(file);
       this.service = documents.get(0);
-      this.spec = at(documents.get(documents.size() - 1), "spec");
+      this.spec = at(documents.getLast(), "spec");
       this.container = ((List<?>) at(spec, "template", "spec", "containers")).get(0);
       this.command = command;
       assertThat(at(service, "spec", "publishNotReadyAddresses")).isEqualTo(true);

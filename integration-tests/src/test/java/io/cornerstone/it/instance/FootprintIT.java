@@ -250,7 +250,7 @@ final class FootprintIT {
       Coordinator.of(client, CoordinatorOptions.DEFAULT.withSessionTtl(PATIENCE))
           .lock("first")
           .run(PATIENCE, hold -> {});
-      var unused = new Locked();
+      var _ = new Locked();
       final ProcessHandle parent = ProcessHandle.current().parent().orElseThrow();
       while (parent.isAlive()) {
         System.out.println(

@@ -64,7 +64,7 @@ class HostsAndSecretsIT {
 
   @AfterEach
   void stop() {
-    try (Pods unused = pods) {
+    try (Pods _ = pods) {
       traffic.close();
     }
   }

@@ -48,9 +48,9 @@ class LastingDataIT {
   }
 
   private static void useSeveral(Coordinator coordinator) {
-    var unusedLock = coordinator.lock("stock");
-    var unusedCounter = coordinator.counter("invoices");
-    var unusedQueue = coordinator.queue("mails", Codec.UTF8);
+    var _ = coordinator.lock("stock");
+    var _ = coordinator.counter("invoices");
+    var _ = coordinator.queue("mails", Codec.UTF8);
   }
 
   private static List<String> warnings(StorageConfig storage, Consumer<Coordinator> use) {

@@ -64,8 +64,8 @@ final class LockingApp implements AutoCloseable {
             Integer.parseInt(arguments[2]),
             RaftConfig.DEFAULT.electionTimeout(),
             Path.of(arguments[3]))) {
-      var unused = app.ready().thenRun(() -> System.out.println("ready"));
-      var unusedInput = System.in.readAllBytes();
+      var _ = app.ready().thenRun(() -> System.out.println("ready"));
+      var _ = System.in.readAllBytes();
     }
   }
 

@@ -32,7 +32,7 @@ class OrchestratedProcessesIT {
 
   @AfterEach
   void stop() {
-    try (Pods unused = pods) {
+    try (Pods _ = pods) {
       shop.close();
     }
   }

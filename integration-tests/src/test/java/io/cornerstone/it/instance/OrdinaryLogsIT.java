@@ -77,7 +77,7 @@ class OrdinaryLogsIT {
       command.add(pods.address(host) + ":2380");
     }
     all.add(pods.start(all.size() + 1, "app", command, environment));
-    return all.get(all.size() - 1);
+    return all.getLast();
   }
 
   private static void awaitReady(Pods pods, List<Pod> some) {

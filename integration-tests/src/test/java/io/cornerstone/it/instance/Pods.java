@@ -108,7 +108,7 @@ final class Pods implements AutoCloseable {
   /** Runs a command to its end. */
   Pod run(List<String> command, Map<String, String> variables) throws IOException {
     Pod pod = launch(0, "", command, variables);
-    var unused = pod.exitCode();
+    var _ = pod.exitCode();
     return pod;
   }
 

@@ -46,7 +46,7 @@ class ReleasedInstancesIT {
 
   @AfterEach
   void stop() {
-    try (Pods unused = pods) {
+    try (Pods _ = pods) {
       shop.close();
     }
   }

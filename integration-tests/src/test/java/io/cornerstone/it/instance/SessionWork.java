@@ -37,7 +37,7 @@ final class SessionWork implements AutoCloseable {
   SessionWork(Client client, Consumer<String> report) {
     this.session = Session.open(client, TTL).join();
     this.report = report;
-    var unused = session.lost().thenRun(() -> report.accept(LOST));
+    var _ = session.lost().thenRun(() -> report.accept(LOST));
     thread.start();
   }
 
@@ -54,7 +54,7 @@ final class SessionWork implements AutoCloseable {
     ClusterInstance instance =
         ClusterInstance.start(JoinConfig.of(arguments[2].split(",")), server);
     instance.ready().join();
-    var unused = new SessionWork(instance.newClient(), System.out::println);
+    var _ = new SessionWork(instance.newClient(), System.out::println);
   }
 
   private void run() {

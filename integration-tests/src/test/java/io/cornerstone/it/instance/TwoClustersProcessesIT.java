@@ -38,8 +38,8 @@ class TwoClustersProcessesIT {
 
   @AfterEach
   void stop() {
-    try (Pods unused = pods;
-        Application unusedSide = apart) {
+    try (Pods _ = pods;
+        Application _ = apart) {
       live.close();
     }
   }

@@ -118,7 +118,7 @@ final class AnyThreadIT {
           };
       try {
         for (int i = 0; i < pool.getParallelism() + SURPLUS_TASKS; i++) {
-          var unused = CompletableFuture.runAsync(foreign, pool);
+          var _ = CompletableFuture.runAsync(foreign, pool);
         }
         call.run("name-" + names.incrementAndGet());
         return intruders.get();

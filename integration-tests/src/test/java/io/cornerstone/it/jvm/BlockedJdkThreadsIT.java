@@ -52,8 +52,8 @@ final class BlockedJdkThreadsIT {
     blocked.await();
     CountDownLatch delayBlocked = new CountDownLatch(1);
     CompletableFuture<Boolean> late = new CompletableFuture<>();
-    var unused = late.thenRun(() -> blockAfter(delayBlocked));
-    var unusedToo = late.completeOnTimeout(true, 1, MILLISECONDS);
+    var _ = late.thenRun(() -> blockAfter(delayBlocked));
+    var _ = late.completeOnTimeout(true, 1, MILLISECONDS);
     delayBlocked.await();
   }
 
@@ -116,7 +116,7 @@ final class BlockedJdkThreadsIT {
         Coordinator bert = Coordinator.connect(cluster.endpoints().get(0))) {
       CountDownLatch runs = new CountDownLatch(2);
       anna.schedule("job", Schedule.every(Duration.ofSeconds(1)), run -> runs.countDown());
-      try (CoordinatedHold unused = bert.lock("taken").acquire(PATIENCE)) {
+      try (CoordinatedHold _ = bert.lock("taken").acquire(PATIENCE)) {
         assertThatThrownBy(anna.lock("taken").async().acquire(Duration.ofMillis(100))::join)
             .hasCauseInstanceOf(TimeoutException.class);
       }

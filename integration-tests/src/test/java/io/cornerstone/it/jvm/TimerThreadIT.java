@@ -63,7 +63,7 @@ final class TimerThreadIT {
     Hold hold = shortHold();
     Callable<Integer> work =
         () -> {
-          var unused = CurrentWork.onStop(() -> Latches.await(finished));
+          var _ = CurrentWork.onStop(() -> Latches.await(finished));
           return download();
         };
     FutureTask<Integer> call = new FutureTask<>(() -> hold.call(work));

@@ -118,7 +118,7 @@ class SmallMemberIT {
             sizes.add(item.payload().size());
             throw new PermanentFailureException("for the dead letters");
           };
-      try (Worker<Bytes> unused = Worker.start(queue, 32, failing)) {
+      try (Worker<Bytes> _ = Worker.start(queue, 32, failing)) {
         await("all items", () -> sizes.size() == 20 && queue.counts().join().dead() == 20);
       }
       assertThat(queue.deadLetters().first(100).join().size()).isEqualTo(20);
@@ -162,7 +162,7 @@ class SmallMemberIT {
 
       client.kv().delete(KeyRange.prefix("group/")).join();
 
-      try (Membership unused = group.join(sessions, Bytes.EMPTY)) {
+      try (Membership _ = group.join(sessions, Bytes.EMPTY)) {
         await("the member", () -> members.get() == 1);
       }
     }

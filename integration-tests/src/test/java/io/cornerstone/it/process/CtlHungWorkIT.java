@@ -123,7 +123,7 @@ class CtlHungWorkIT {
   void delayedItemsThatAreDueWaitBehindAHungHandler() throws InterruptedException {
     CoordinatedQueue<String> queue = instance("anna").queue("photos", Codec.UTF8);
     queue.put("hangs");
-    var unused = queue.onItem(1, payload -> hang());
+    var _ = queue.onItem(1, payload -> hang());
     Eventually.holds(() -> runs.get() == 1);
     queue.put("soon", ItemOptions.DEFAULT.withDelay(Duration.ofMinutes(20)));
     queue.put("tomorrow", ItemOptions.DEFAULT.withDelay(Duration.ofDays(1)));

@@ -62,7 +62,7 @@ class CtlRecipesIT {
     coordinator =
         Coordinator.of(keys.newClient(), CoordinatorOptions.DEFAULT.withApplicationName("shop"));
     CompletableFuture<Session> first = new CompletableFuture<>();
-    var unused = coordinator.sessions().onSession(first::complete);
+    var _ = coordinator.sessions().onSession(first::complete);
     session = first.join();
   }
 
@@ -79,7 +79,7 @@ class CtlRecipesIT {
   @Test
   void showsAHolderAndAsksItToRelease() {
     Hold hold = new Mutex(session, "report").acquire().join();
-    var unused = hold.onReleaseRequested(request -> hold.release());
+    var _ = hold.onReleaseRequested(request -> hold.release());
     String name = prefix + "report";
 
     assertThat(recipes("list", prefix).out())

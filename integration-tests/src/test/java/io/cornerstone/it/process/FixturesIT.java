@@ -124,8 +124,8 @@ class FixturesIT {
   private static String restoreMark(Path dataDir) throws IOException {
     try (DataDirectory directory = DataDirectory.lock(new FileDisk(), dataDir, FileSizes.DEFAULT)) {
       DataDirectory.Opened opened = directory.open();
-      try (Wal unusedLog = opened.wal();
-          Engine unusedStore = opened.stateMachine().engine()) {
+      try (Wal _ = opened.wal();
+          Engine _ = opened.stateMachine().engine()) {
         opened.stateMachine().index();
         return opened.stateMachine().restoreMark().orElseThrow();
       }

@@ -149,7 +149,7 @@ abstract class IssuerContract {
                 throw new IllegalStateException("the issuer is down");
               }
               tokens.add(token("anna", Duration.ofSeconds(3)));
-              return tokens.get(tokens.size() - 1);
+              return tokens.getLast();
             });
     try (Client client = Client.connect(config)) {
       List<String> first = new CopyOnWriteArrayList<>();
@@ -204,7 +204,7 @@ abstract class IssuerContract {
     try (Viewer viewer = new Viewer(client, InstantSource.system())) {
       assertThat(viewer.user()).isEqualTo("anna");
       Eventually.holds(() -> {
-        var unused = viewer.changes(0, key -> true, Duration.ZERO);
+        var _ = viewer.changes(0, key -> true, Duration.ZERO);
         return viewer.readableKey().utf8().equals("app/");
       });
     }
@@ -234,7 +234,7 @@ abstract class IssuerContract {
     all.add("--command-timeout=30s");
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(output, true, UTF_8);
-    var unused = Ctl.run(all, Console.of(InputStream.nullInputStream(), out, out, variables));
+    var _ = Ctl.run(all, Console.of(InputStream.nullInputStream(), out, out, variables));
     return output.toString(UTF_8);
   }
 }

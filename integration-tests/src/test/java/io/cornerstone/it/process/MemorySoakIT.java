@@ -295,7 +295,7 @@ class MemorySoakIT {
     HashKVRequest request = HashKVRequest.newBuilder().setRevision(revision).build();
     Function<ManagedChannel, Integer> hash =
         channel -> {
-          var unused = kv(channel).range(ANY_READ); // Waits until the member has the revision.
+          var _ = kv(channel).range(ANY_READ); // Waits until the member has the revision.
           return maintenance(channel).hashKV(request).getHash();
         };
     List<Integer> hashes =

@@ -263,7 +263,7 @@ final class OrdinaryWork {
     try (SessionKeeper sessions = SessionKeeper.start(client, Session.TTL_DEFAULT);
         WorkQueue<Bytes> queue = new WorkQueue<>(sessions, name, Codec.BYTES)) {
       start(items, itemBytes + 100, i -> queue.put(payload)).forEach(CompletableFuture::join);
-      try (Worker<Bytes> unused = Worker.start(queue, threads, handler)) {
+      try (Worker<Bytes> _ = Worker.start(queue, threads, handler)) {
         await("all items", () -> handledBytes.get() >= (long) items * itemBytes);
       }
       assertThat(handledBytes.get()).isEqualTo((long) items * itemBytes);

@@ -24,7 +24,7 @@ final class RefusalFixture {
   static void write(Path fixture, Path scratch) throws IOException {
     List<String> urls = TestPorts.some(4).stream().map(port -> "http://127.0.0.1:" + port).toList();
     try (RunningCommand survivor = start(0, scratch.resolve("survivor"), urls)) {
-      try (RunningCommand unusedLoser = start(1, scratch.resolve("lost"), urls)) {
+      try (RunningCommand _ = start(1, scratch.resolve("lost"), urls)) {
         // The second write follows the loser's publication, which the survivor then knows.
         for (String url : List.of(urls.get(3), urls.get(2))) {
           CtlInProcess ctl = new CtlInProcess(url);

@@ -133,7 +133,6 @@ class ReleasedUpgradeIT {
     Files.write(programs.resolve(member.name()), program.command());
     member.restart();
     assertThat(ProcessHandle.of(member.pid()).flatMap(process -> process.info().commandLine()))
-        .hasValueSatisfying(
-            line -> assertThat(line).contains(program.command().get(program.command().size() - 1)));
+        .hasValueSatisfying(line -> assertThat(line).contains(program.command().getLast()));
   }
 }

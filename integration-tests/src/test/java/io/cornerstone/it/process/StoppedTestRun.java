@@ -32,6 +32,6 @@ final class StoppedTestRun {
             TestClusterConfig.DEFAULT.withBackend(new Backend.Endpoints(List.of(args[0]))));
     keys.newClient().kv().withTimeout(PATIENCE).put("left", "behind").join();
     out.println("written");
-    var unused = System.in.read(); // Returns when the parent process ends.
+    var _ = System.in.read(); // Returns when the parent process ends.
   }
 }

@@ -62,7 +62,7 @@ enum Target {
 
   /** Returns the launcher with the class-data archive of the build. */
   static ServerBinary launcher() {
-    var unused = checkoutJar(); // Creates the archive if it is missing.
+    var _ = checkoutJar(); // Creates the archive if it is missing.
     return launcher(cacheOfBuild());
   }
 

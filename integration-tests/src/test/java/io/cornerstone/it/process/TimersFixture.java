@@ -108,7 +108,7 @@ final class TimersFixture {
             "grown",
             2,
             (partition, hold) -> {
-              var unused =
+              var _ =
                   hold.checkpointOrConvert((to, count, earlier) ->
                       Optional.ofNullable(earlier.get(0))
                           .map(old -> old.concat(Bytes.of(" for " + to))));

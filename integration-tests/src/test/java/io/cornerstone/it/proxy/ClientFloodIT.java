@@ -123,7 +123,7 @@ class ClientFloodIT extends ProxyFixture {
     Client local = closing(cluster.member(0).server().newClient());
     String large = "v".repeat(1_200_000);
     LockRequest.Builder lock = LockRequest.newBuilder().setName(bytes("lock"));
-    var unused =
+    var _ =
         LockGrpc.newBlockingStub(remote.channel())
             .lock(lock.setLease(remote.grant(1000).getID()).build());
     lock.setUnknownFields(

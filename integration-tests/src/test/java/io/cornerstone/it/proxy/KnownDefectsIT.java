@@ -45,7 +45,7 @@ class KnownDefectsIT extends ProxyFixture {
     assertThatThrownBy(() -> chain.client().read("a", ""))
         .hasMessageContaining("user name is empty");
 
-    var unused =
+    var _ =
         AuthGrpc.newBlockingStub(chain.client().as("root").channel())
             .roleDelete(AuthRoleDeleteRequest.newBuilder().setRole("anna").build());
     assertThatThrownBy(() -> anna.read("a", "")).hasMessageContaining("permission denied");
@@ -69,7 +69,7 @@ class KnownDefectsIT extends ProxyFixture {
     assertThat(client.read("a", "\0")).containsExactly("1");
     assertThat(client.read("z", "")).containsExactly("1");
 
-    var unused =
+    var _ =
         client
             .kv()
             .deleteRange(

@@ -93,7 +93,7 @@ class ProxyIT extends ProxyFixture {
     IntStream.range(0, 128)
         .forEach(i -> noise.addSuccessBuilder().getRequestPutBuilder().setKey(bytes("z" + i)));
     for (int i = 0; i < 8; i++) {
-      var unused = chain.direct().kv().txn(noise.build());
+      var _ = chain.direct().kv().txn(noise.build());
     }
 
     Proxies.awaitUpstreamWatches(chain.proxy(), 2);
@@ -216,7 +216,7 @@ class ProxyIT extends ProxyFixture {
             .lock(LockRequest.newBuilder().setName(bytes("lock")).setLease(lease.getID()).build())
             .getKey();
     assertThat(chain.direct().read("in/" + held.toStringUtf8(), "")).hasSize(1);
-    var unused = locks.unlock(UnlockRequest.newBuilder().setKey(bytes("out")).build());
+    var _ = locks.unlock(UnlockRequest.newBuilder().setKey(bytes("out")).build());
     assertThat(chain.direct().read("out", "")).hasSize(1);
   }
 

@@ -71,7 +71,7 @@ record RawClient(ManagedChannel connection, Channel channel) implements AutoClos
   /** Takes events until one has this revision or a later one. */
   static List<Event> eventsUntil(RawStream<WatchRequest, WatchResponse> stream, long revision) {
     List<Event> events = new ArrayList<>();
-    while (events.isEmpty() || events.get(events.size() - 1).getKv().getModRevision() < revision) {
+    while (events.isEmpty() || events.getLast().getKv().getModRevision() < revision) {
       WatchResponse response = stream.take();
       assertThat(response.getEventsList()).as("events of %s", response).isNotEmpty();
       events.addAll(response.getEventsList());
@@ -123,7 +123,7 @@ record RawClient(ManagedChannel connection, Channel channel) implements AutoClos
   }
 
   void compact(long revision) {
-    var unused = kv().compact(CompactionRequest.newBuilder().setRevision(revision).build());
+    var _ = kv().compact(CompactionRequest.newBuilder().setRevision(revision).build());
   }
 
   LeaseKeepAliveRequest grant(long seconds) {
@@ -136,8 +136,7 @@ record RawClient(ManagedChannel connection, Channel channel) implements AutoClos
   }
 
   void attach(String key, LeaseKeepAliveRequest lease) {
-    var unused =
-        kv().put(PutRequest.newBuilder().setKey(bytes(key)).setLease(lease.getID()).build());
+    var _ = kv().put(PutRequest.newBuilder().setKey(bytes(key)).setLease(lease.getID()).build());
   }
 
   List<String> memberUrls() {

@@ -200,8 +200,7 @@ class ScriptedMemberIT extends ProxyFixture {
       // The host is 127.0.0.1 as one number, which the proxy takes for another machine.
       announced = "http://2130706433:" + trap.socket().getLocalPort();
       TlsFiles tls = TlsFiles.DEFAULT.withSharedSecret("0123456789abcdef");
-      var unused =
-          start(CACHING.withMemberTls(tls).withEndpointSyncInterval(Duration.ofMillis(20)));
+      var _ = start(CACHING.withMemberTls(tls).withEndpointSyncInterval(Duration.ofMillis(20)));
       until("several syncs", () -> memberLists.get() > 20);
 
       assertThat(trap.accept()).isNull();

@@ -61,7 +61,7 @@ class BlockedBodiesIT {
 
   @Test
   void joinsReadsThroughViewsAndObservers() {
-    Registration unused =
+    Registration _ =
         client.observe(
             new ClientObserver() {
               @Override
@@ -148,7 +148,7 @@ class BlockedBodiesIT {
           CompletableFuture<Long> second = tx.get("b").thenCompose(b -> new CompletableFuture<>());
           CompletableFuture<Long> sum =
               first.thenApply(one -> one + second.completeOnTimeout(2L, 1, MILLISECONDS).join());
-          var unused = first.completeOnTimeout(1L, 1, MILLISECONDS);
+          var _ = first.completeOnTimeout(1L, 1, MILLISECONDS);
           return sum;
         };
     assertThat(all(1, i -> Stm.of(client).run(body))).containsExactly(3L);

@@ -60,7 +60,7 @@ class UnrelatedCallsIT {
           };
       Consumer<Runnable> inJoin =
           call -> {
-            var unused = CompletableFuture.runAsync(call, pool).thenRun(() -> own.complete(null));
+            var _ = CompletableFuture.runAsync(call, pool).thenRun(() -> own.complete(null));
             own.join();
           };
       assertThat(pool.submit(() -> commitsAlone("task", inJoin)).get()).isTrue();

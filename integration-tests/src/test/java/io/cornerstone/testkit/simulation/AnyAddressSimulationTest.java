@@ -196,7 +196,7 @@ class AnyAddressSimulationTest {
           SimulatedMember member = world.cluster(3).awaitFollower();
           Waits waits = new Waits(world, member, besides(world, member));
           member.pause(Duration.ofSeconds(4));
-          var unused = waits.routed.client.kv().withTimeout(Duration.ofMillis(3500)).get("any");
+          var _ = waits.routed.client.kv().withTimeout(Duration.ofMillis(3500)).get("any");
           world.advance(Duration.ofSeconds(30));
           world.await(waits.routed.client.kv().get("any"));
           assertThat(waits.routed.handshakes).isEqualTo(2);

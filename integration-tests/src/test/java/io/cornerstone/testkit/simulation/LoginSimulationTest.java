@@ -100,7 +100,7 @@ class LoginSimulationTest {
           Client root = accessControl(world, 1);
           RoutedClient app = connect(world, as("app", "second"));
           Coordinator coordinator = Coordinator.of(app.client);
-          var unused = app.client.watch().key("any").listen(event -> {});
+          var _ = app.client.watch().key("any").listen(event -> {});
           for (int i = 0; i < calls; i++) {
             var read = app.client.kv().get("any");
             world.advance(Duration.ofSeconds(5).dividedBy(calls));

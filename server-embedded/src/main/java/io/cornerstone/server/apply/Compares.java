@@ -56,7 +56,7 @@ public final class Compares {
       if (!page.more()) {
         return true;
       }
-      page = reader.range(range.setKey(kvs.get(kvs.size() - 1).getKey().concat(ZERO)).build());
+      page = reader.range(range.setKey(kvs.getLast().getKey().concat(ZERO)).build());
     }
   }
 

@@ -151,7 +151,7 @@ public final class ServerRun {
     if (problem.isPresent()) {
       throw new ServerStartException(problem.get());
     }
-    try (NettyLocals unused = NettyLocals.temporary()) {
+    try (NettyLocals _ = NettyLocals.temporary()) {
       return checkAndBegin(config, seams);
     }
   }
@@ -265,7 +265,7 @@ public final class ServerRun {
   private void begin() {
     member.limits().memory().share();
     MemberEvents.onMembersChange(member, localClients::changed);
-    var unusedStop = stopped.whenComplete((done, failure) -> localClients.changed());
+    var _ = stopped.whenComplete((done, failure) -> localClients.changed());
     member.start();
     final CompletableFuture<?> checked =
         config.maintenance().checksCorruptionAtStart()

@@ -114,7 +114,7 @@ final class LogWriter {
     final List<Entry> entries = ready.entries();
     if (!entries.isEmpty()) {
       replacedFrom(entries.get(0).index());
-      undurable.add(new Span(entries.get(entries.size() - 1).index()));
+      undurable.add(new Span(entries.getLast().index()));
     }
     add(
         new Step(

@@ -433,7 +433,7 @@ public final class RaftLoop {
     firstTerm.persisted(ready.hardState());
     final List<Entry> entries = ready.entries();
     if (!entries.isEmpty()) {
-      core.persisted(entries.get(entries.size() - 1).position());
+      core.persisted(entries.getLast().position());
     } else if (ready.snapshot() != null) {
       core.persisted(ready.snapshot().last());
     }

@@ -80,7 +80,7 @@ final class SnapshotSender {
         term,
         meta.last().index());
     final CompletableFuture<Void> sent = peers.sendSnapshot(follower, term, snapshot);
-    var unused = transfer.aborted().thenRun(() -> sent.cancel(false));
+    var _ = transfer.aborted().thenRun(() -> sent.cancel(false));
     sent.whenComplete((stored, failure) -> {
       if (failure != null) {
         log.warn(

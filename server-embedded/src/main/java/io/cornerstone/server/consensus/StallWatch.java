@@ -80,7 +80,7 @@ public final class StallWatch {
     this.clock = clock;
     this.lastTickNanos = clock.monotonicNanos();
     this.votesDueNanos = lastTickNanos;
-    var unused = withdrawal.listen(() -> calls.refuseReads(REFUSAL));
+    var _ = withdrawal.listen(() -> calls.refuseReads(REFUSAL));
   }
 
   /** The wait after which a member is stalled. */

@@ -31,7 +31,7 @@ final class VoterPaces {
     answers.values().removeIf(answer -> nowNanos - answer.askedNanos() > 2 * timeout.toNanos());
     for (long voter : voters) {
       if (askedNanos.putIfAbsent(voter, nowNanos) == null) {
-        var unused =
+        var _ =
             peers
                 .pace(voter, timeout)
                 .thenAcceptAsync(pace -> answered(voter, new Answer(pace, nowNanos)), raftThread);

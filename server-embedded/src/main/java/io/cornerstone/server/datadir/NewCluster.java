@@ -93,11 +93,10 @@ public final class NewCluster {
     final RaftCore.Restored old = opened.restored();
     final LogPosition base = old.snapshot().last();
     final List<Entry> kept = new ArrayList<>(old.tail());
-    final long lastTerm =
-        old.tail().isEmpty() ? base.term() : old.tail().get(old.tail().size() - 1).term();
+    final long lastTerm = old.tail().isEmpty() ? base.term() : old.tail().getLast().term();
     final long term = Math.max(old.hardState().term(), lastTerm) + 1;
     final List<Entry> added = entries(removals, term, base.index() + kept.size());
-    final HardState hardState = new HardState(term, self, added.get(added.size() - 1).index());
+    final HardState hardState = new HardState(term, self, added.getLast().index());
     opened.wal().append(hardState, added);
     opened.wal().sync();
     kept.addAll(added);

@@ -44,7 +44,7 @@ public final class SurvivorStore {
       long revision)
       throws IOException {
     final Engine engine = opened.stateMachine().engine();
-    try (Wal unused = opened.wal()) {
+    try (Wal _ = opened.wal()) {
       final Applier applier = opened.stateMachine().applier();
       for (Entry entry : opened.restored().tail()) {
         if (entry.index() > applier.applied().index()) {
@@ -67,7 +67,7 @@ public final class SurvivorStore {
     if (entry.data().isEmpty()) {
       applier.skip(entry.position());
     } else {
-      var unused = applier.apply(entry.position(), Command.decode(entry.data()), -1);
+      var _ = applier.apply(entry.position(), Command.decode(entry.data()), -1);
     }
   }
 }

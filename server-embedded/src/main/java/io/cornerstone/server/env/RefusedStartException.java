@@ -24,6 +24,6 @@ public class RefusedStartException extends IOException {
 
   /** Returns the same refusal with these names. */
   public RefusedStartException in(SettingNames names) {
-    return new RefusedStartException(unused -> message(names));
+    return new RefusedStartException(_ -> message(names));
   }
 }

@@ -93,7 +93,7 @@ public final class HttpCall {
    * its next request. After a pipelined request, the server may not notice a close.
    */
   public void onAbandoned(Runnable action) {
-    var unused = abandoned.thenRun(action);
+    var _ = abandoned.thenRun(action);
   }
 
   /** Sends a complete response. */

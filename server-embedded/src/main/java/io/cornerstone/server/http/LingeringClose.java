@@ -24,7 +24,7 @@ final class LingeringClose implements ChannelFutureListener {
       } else {
         tls.closeOutbound().addListener(closed -> duplex.shutdownOutput());
       }
-      var unused =
+      var _ =
           channel.eventLoop().schedule(() -> channel.close(), LINGER_MILLIS, TimeUnit.MILLISECONDS);
     } else {
       channel.close();

@@ -165,7 +165,7 @@ public final class AutopilotLoop {
         wake();
       }
     });
-    var unused = result.whenComplete((done, cancelled) -> thread.execute(() -> withdraw(result)));
+    var _ = result.whenComplete((done, cancelled) -> thread.execute(() -> withdraw(result)));
     return result;
   }
 

@@ -40,7 +40,7 @@ final class AwaitedCalls {
             clock.monotonicNanos() + lostAfter.toNanos(),
             () -> then.accept(null, new TimeoutException("the end of a call is lost")));
     open.add(call);
-    var unused =
+    var _ =
         result.whenComplete((value, failure) ->
             thread.execute(() -> {
               if (open.remove(call)) {

@@ -71,7 +71,7 @@ public final class Housekeeping {
     } catch (IOException e) {
       written = CompletableFuture.failedFuture(e);
     }
-    var unused =
+    var _ =
         written
             .exceptionally(failure -> failed("write a snapshot file to " + folder.path(), failure))
             .thenRun(() -> thread.schedule(pause, () -> writeSnapshots(folder, interval)));

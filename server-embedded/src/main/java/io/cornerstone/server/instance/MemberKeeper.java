@@ -349,7 +349,7 @@ final class MemberKeeper {
     }
     started.member().failOverQuickly();
     MemberEvents.onLeaderChange(started.member(), onLeaderChange);
-    var unused =
+    var _ =
         started
             .stopped()
             .whenCompleteAsync(

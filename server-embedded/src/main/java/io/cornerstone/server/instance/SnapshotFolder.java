@@ -103,7 +103,7 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
   Optional<String> newestIntact() throws IOException {
     final List<String> problems = new ArrayList<>();
     for (String name : newestFirst()) {
-      try (SnapshotFile unused = open(name)) {
+      try (SnapshotFile _ = open(name)) {
         problems.forEach(problem -> log.warn("skipping a snapshot file: {}", problem));
         return Optional.of(name);
       } catch (IOException e) {

@@ -118,7 +118,7 @@ final class FounderCheck {
   private void ask(long peer) {
     asked.add(peer);
     final boolean hasAnswered = answers.has(peer);
-    var unused =
+    var _ =
         peers
             .introduce(peer, options.requestTimeout())
             .whenComplete((answer, failure) -> {

@@ -99,7 +99,7 @@ final class IndexGuard implements RoomMaker.Host, MemoryBudget.History {
     }
     if (hasGrown && isFull() && !hasAlarm() && isChecking.compareAndSet(false, true)) {
       // A member that is catching up may not have applied the deletions that have made room.
-      var unused =
+      var _ =
           makeRoom(0)
               .thenCompose(isMakingRoom ->
                   isMakingRoom || !isFull()
@@ -174,7 +174,7 @@ final class IndexGuard implements RoomMaker.Host, MemoryBudget.History {
   @Override
   public void gaveUp(long cost, long storeBytes) {
     if (cost > 0 && !limits.fitsQuota(storeBytes, cost)) {
-      var unused = raise(limits.describeFullStore(storeBytes)); // If it fails, a write tries again.
+      var _ = raise(limits.describeFullStore(storeBytes)); // If it fails, a write tries again.
     }
   }
 

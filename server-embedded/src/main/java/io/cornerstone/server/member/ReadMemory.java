@@ -48,7 +48,7 @@ final class ReadMemory {
   /** Passes the failure of an attempt on to the result, and a cancellation back. */
   private static <T> void follow(
       CompletableFuture<T> attempt, CompletableFuture<?> result, Consumer<T> onValue) {
-    var unused =
+    var _ =
         attempt.whenComplete((value, failure) -> {
           if (failure == null) {
             onValue.accept(value);
@@ -57,7 +57,7 @@ final class ReadMemory {
           }
         });
     if (!attempt.isDone()) {
-      var unusedToo = result.handle((value, failure) -> failure != null && attempt.cancel(false));
+      var _ = result.handle((value, failure) -> failure != null && attempt.cancel(false));
     }
   }
 

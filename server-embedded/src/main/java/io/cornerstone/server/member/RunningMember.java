@@ -282,7 +282,7 @@ public final class RunningMember implements MemberApi {
   public CompletableFuture<KvHash> hash(long revision) {
     final long before = clock.monotonicNanos();
     final CompletableFuture<KvHash> result = read(false, () -> replica.store().hash(revision));
-    var unused =
+    var _ =
         result.whenComplete((hash, failure) ->
             meter.store().hashed(revision != 0, clock.monotonicNanos() - before));
     return result;

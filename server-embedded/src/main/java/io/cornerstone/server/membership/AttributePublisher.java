@@ -70,7 +70,7 @@ public final class AttributePublisher {
     final boolean wasKnown = isKnown(wanted);
     final CompletableFuture<Boolean> attempt =
         wasKnown ? member.read(true, () -> isKnown(wanted)) : propose(wanted);
-    var unused =
+    var _ =
         attempt.whenComplete((isPublished, failure) -> {
           if (failure == null && isPublished) {
             published.complete(null);

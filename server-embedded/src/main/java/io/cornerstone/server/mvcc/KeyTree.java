@@ -99,7 +99,7 @@ final class KeyTree {
   /** Visits the entries in {@code [from, until)} in key order; null means unbounded. */
   void scan(byte @Nullable [] from, byte @Nullable [] until, Visitor visitor) {
     if (from == null || until == null || Arrays.compareUnsigned(from, until) < 0) {
-      final boolean unused = readableRoot().scan(from, until, visitor);
+      final boolean _ = readableRoot().scan(from, until, visitor);
     }
   }
 

@@ -67,7 +67,7 @@ final class RangeScan implements ChangeReader {
     if (range.isSingle()) {
       final KeyEntry entry = tree.get(range.from());
       if (entry != null) {
-        final boolean unused = take(entry);
+        final boolean _ = take(entry);
       }
     } else {
       tree.scan(range.from(), range.until(), this::take);

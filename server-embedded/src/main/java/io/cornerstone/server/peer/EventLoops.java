@@ -172,7 +172,7 @@ public final class EventLoops implements AutoCloseable {
 
   /** Runs a short task on one of these threads after a delay. */
   void schedule(Duration delay, Runnable task) {
-    var unused = group.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    var _ = group.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /**
@@ -387,7 +387,7 @@ public final class EventLoops implements AutoCloseable {
   private static final class NioUnixSockets {
     static SocketAddress address(Path socket) {
       try {
-        Class<?> unused = channelType();
+        Class<?> _ = channelType();
       } catch (NoClassDefFoundError e) {
         throw new IllegalArgumentException(
             "Unix sockets need Linux or a newer gRPC: import io.grpc:grpc-bom:1.70.0 or newer", e);

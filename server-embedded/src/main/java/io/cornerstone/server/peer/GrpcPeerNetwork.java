@@ -187,7 +187,7 @@ public final class GrpcPeerNetwork implements PeerNetwork {
     });
     // A dependent stage would wrap the failure, whose type tells the caller of a damaged store.
     final CompletableFuture<Void> result = new CompletableFuture<>();
-    var unusedEnd =
+    var _ =
         upload
             .stored()
             .whenComplete((done, failure) -> {
@@ -201,7 +201,7 @@ public final class GrpcPeerNetwork implements PeerNetwork {
                 result.completeExceptionally(failure);
               }
             });
-    var unused =
+    var _ =
         result.whenComplete((done, failure) -> {
           if (result.isCancelled()) {
             timer.execute(() -> upload.cancel("the leader has given up the snapshot"));
@@ -288,7 +288,7 @@ public final class GrpcPeerNetwork implements PeerNetwork {
 
   @Override
   public void refuse(long member, List<Long> requestIds, Duration timeout) {
-    var unused =
+    var _ =
         call(
             member,
             timeout,

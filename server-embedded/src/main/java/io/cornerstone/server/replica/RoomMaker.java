@@ -138,7 +138,7 @@ public final class RoomMaker {
       need = null; // Room would let no write pass, and the operator may prefer a higher limit.
     } else if (!isProposing) {
       isProposing = true;
-      var unused =
+      var _ =
           host.compact(revision)
               .whenComplete((_, failure) -> executor.execute(() -> proposed(revision, failure)));
     }

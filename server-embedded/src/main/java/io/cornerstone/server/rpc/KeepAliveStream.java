@@ -97,7 +97,7 @@ final class KeepAliveStream implements StreamObserver<LeaseKeepAliveRequest> {
             ? member.renewLease(leaseId) // Not a dependent future, so that it can be cancelled.
             : lease.thenCompose(member::renewLease);
     renewals.add(new Renewal(answer, renewal));
-    var unused = renewal.whenComplete((ttl, failure) -> turn.execute(this::sendAnswers));
+    var _ = renewal.whenComplete((ttl, failure) -> turn.execute(this::sendAnswers));
   }
 
   /** Sends completed responses in order, while the client is ready to receive. */

@@ -100,7 +100,7 @@ final class RangeParts {
             () ->
                 Callers.act(
                     caller -> isFirst ? member.range(page, caller) : member.page(page, caller)));
-    var unused =
+    var _ =
         result.whenComplete((found, failure) ->
             turn.execute(() -> {
               reading = false;
@@ -151,7 +151,7 @@ final class RangeParts {
     keys = bytes > PART_BYTES ? Math.max(1, keys / 2) : Math.min(KEYS_MAX, keys * 2);
     next =
         request.toBuilder()
-            .setKey(kvs.get(kvs.size() - 1).getKey().concat(ZERO))
+            .setKey(kvs.getLast().getKey().concat(ZERO))
             .setRevision(request.getRevision() > 0 ? request.getRevision() : revision)
             .setSerializable(true) // This member has already applied that revision.
             .build();

@@ -245,7 +245,7 @@ final class Reclaimer {
       thoroughUntil = 0;
       return List.of();
     }
-    thoroughFrom = row.get(row.size() - 1).name.last() + 1;
+    thoroughFrom = row.getLast().name.last() + 1;
     return row;
   }
 
@@ -341,7 +341,7 @@ final class Reclaimer {
       this.row = List.copyOf(row);
       this.keepsTombstones = keepsTombstones;
       int generation = row.stream().mapToInt(s -> s.name.generation()).max().orElse(0) + 1;
-      long last = row.get(row.size() - 1).name.last();
+      long last = row.getLast().name.last();
       this.target = new SegmentName(row.get(0).name.first(), last, generation);
       this.output = create(target);
     }

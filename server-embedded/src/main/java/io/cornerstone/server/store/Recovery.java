@@ -60,7 +60,7 @@ final class Recovery {
     List<SegmentName> rest = currentNames(names, superseded);
     Result result = null;
     while (result == null && !rest.isEmpty()) {
-      result = openLast(rest.remove(rest.size() - 1), rest);
+      result = openLast(rest.removeLast(), rest);
     }
     for (SegmentName name : superseded) {
       disk.delete(files.path(name));
@@ -165,7 +165,7 @@ final class Recovery {
   private void discard(SegmentName name, DiskFile file, List<SegmentName> before)
       throws IOException {
     if (!before.isEmpty()) {
-      requireLog(before.get(before.size() - 1));
+      requireLog(before.getLast());
     }
     lastFile = null;
     file.close();

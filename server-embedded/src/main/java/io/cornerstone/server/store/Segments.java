@@ -13,7 +13,7 @@ final class Segments {
 
   Segments(List<Segment> all) {
     this.all = List.copyOf(all);
-    this.active = all.get(all.size() - 1);
+    this.active = all.getLast();
     this.sealedWithChanges =
         all.stream().filter(s -> s != active && s.hasChanges()).toArray(Segment[]::new);
   }

@@ -41,7 +41,7 @@ final class StoreView implements Engine.View {
     checkOpen();
     StoreStream.Writer writer = new StoreStream.Writer(target, applied);
     for (Segment segment : segments) {
-      boolean isActive = segment == segments.get(segments.size() - 1);
+      boolean isActive = segment == segments.getLast();
       segment.scan(
           FIRST,
           isActive ? activeEnd : segment.end(),
@@ -58,7 +58,7 @@ final class StoreView implements Engine.View {
   public void scan(Revision from, Engine.ChangeVisitor visitor) throws IOException {
     checkOpen();
     for (Segment segment : segments) {
-      boolean isActive = segment == segments.get(segments.size() - 1);
+      boolean isActive = segment == segments.getLast();
       Revision last = isActive ? null : segment.last();
       boolean isBefore = last != null && last.compareTo(from) < 0;
       Segment.RecordVisitor decoding =

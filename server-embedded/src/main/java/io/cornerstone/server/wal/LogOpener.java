@@ -61,7 +61,7 @@ final class LogOpener {
     for (WalFileName name : live.subList(0, live.size() - 1)) {
       before = Optional.of(readSealed(name, before, replay));
     }
-    WalFileName last = live.get(live.size() - 1);
+    WalFileName last = live.getLast();
     Path path = directory.resolve(last.toString());
     DiskFile file = disk.open(path, true);
     boolean done = false;

@@ -120,7 +120,7 @@ final class LogReplay {
     if (index < base + entries.size()) {
       entries.subList((int) (index - base), entries.size()).clear();
     }
-    if (!entries.isEmpty() && entries.get(entries.size() - 1).term() > term) {
+    if (!entries.isEmpty() && entries.getLast().term() > term) {
       return Optional.of("the term decreases at entry " + index);
     }
     Entry.Type type = code == RecordWriter.CONFIG ? Entry.Type.CONFIG : Entry.Type.COMMAND;

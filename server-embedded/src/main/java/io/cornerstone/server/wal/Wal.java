@@ -76,7 +76,7 @@ public final class Wal implements AutoCloseable {
 
   private static LogPosition lastOf(LogReplay replay) {
     List<Entry> entries = replay.entries();
-    return entries.isEmpty() ? replay.start().last() : entries.get(entries.size() - 1).position();
+    return entries.isEmpty() ? replay.start().last() : entries.getLast().position();
   }
 
   /** Whether a directory contains a log. An interrupted creation does not count. */
@@ -90,7 +90,7 @@ public final class Wal implements AutoCloseable {
     if (names.isEmpty()) {
       return Optional.empty();
     }
-    WalFileName name = names.get(names.size() - 1);
+    WalFileName name = names.getLast();
     Path path = directory.resolve(name.toString());
     try (DiskFile file = disk.open(path, false)) {
       return Optional.of(WalFileReader.open(file, path, name).header().metadata());

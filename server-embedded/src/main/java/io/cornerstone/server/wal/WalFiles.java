@@ -36,7 +36,7 @@ final class WalFiles {
   WalFileWriter create(
       long firstIndex, boolean begins, long firstBatch, int chain, RecordWriter records)
       throws IOException {
-    long sequence = names.isEmpty() ? 0 : names.get(names.size() - 1).sequence() + 1;
+    long sequence = names.isEmpty() ? 0 : names.getLast().sequence() + 1;
     WalFileName name = new WalFileName(sequence, firstIndex);
     Path temporary = directory.resolve(name + WalFileName.TEMPORARY);
     DiskFile file = disk.create(temporary);

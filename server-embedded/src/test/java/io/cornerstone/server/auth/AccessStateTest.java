@@ -16,7 +16,7 @@ class AccessStateTest {
     List<Integer> numbers = IntStream.range(0, 50).boxed().toList();
     List<Integer> called = new ArrayList<>();
     for (int number : numbers) {
-      var unused = state.whenOutdated(() -> called.add(number));
+      var _ = state.whenOutdated(() -> called.add(number));
     }
 
     state.outdate();

@@ -86,7 +86,7 @@ final class ModelSite {
   }
 
   void pass(int seconds) {
-    var unused = passUntil(seconds, () -> false);
+    var _ = passUntil(seconds, () -> false);
   }
 
   /** Returns whether the condition has come to hold within this time. */

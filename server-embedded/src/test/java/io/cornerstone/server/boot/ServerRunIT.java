@@ -157,7 +157,7 @@ class ServerRunIT {
     CompletableFuture<EventExecutor> loop = new CompletableFuture<>();
     run.loops().onEachThread(() -> () -> loop.complete(ThreadExecutorMap.currentExecutor()));
 
-    var unused = loop.join().shutdownGracefully(0, 0, TimeUnit.SECONDS);
+    var _ = loop.join().shutdownGracefully(0, 0, TimeUnit.SECONDS);
 
     assertThat(run.stopped())
         .failsWithin(Duration.ofMinutes(1))

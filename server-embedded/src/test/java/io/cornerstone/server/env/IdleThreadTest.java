@@ -75,7 +75,7 @@ final class IdleThreadTest {
   void losesNoTaskThatArrivesWhileTheThreadEnds() {
     int[] count = {0}; // Accessed only by the executor.
     for (int i = 0; i < 500; i++) {
-      var unused = executor.tryRun(() -> {});
+      var _ = executor.tryRun(() -> {});
       assertThat(on(executor, () -> count[0]++)).isEqualTo(i);
     }
   }

@@ -18,7 +18,7 @@ class LentDiskTest {
 
   @Test
   void aLockIsReleasedOnlyWhenTheLastOperationHasReturned() throws Exception {
-    var unused = lent.lock(LOCK);
+    var _ = lent.lock(LOCK);
     final DiskFile file = lent.create(Path.of("/file"));
     disk.faults()
         .setHook((kind, path) -> {

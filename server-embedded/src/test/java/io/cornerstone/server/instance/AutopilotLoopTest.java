@@ -179,7 +179,7 @@ class AutopilotLoopTest {
     files(null).save(InstanceState.ofMember(7, 5));
     final AutopilotLoop stopped = create(files(null), true);
     stopped.start();
-    var unused = stopped.leave();
+    var _ = stopped.leave();
     runTasks();
     assertThat(directory.resolve("instance.forced")).doesNotExist();
 

@@ -71,7 +71,7 @@ final class MvccConcurrencyTest {
         if (change % 25 == 24 && store.currentRevision() > KEPT) {
           store.compact(store.currentRevision() - KEPT);
         }
-        final boolean unused = store.compactStep(16);
+        final boolean _ = store.compactStep(16);
       }
     } finally {
       isWriterDone = true;

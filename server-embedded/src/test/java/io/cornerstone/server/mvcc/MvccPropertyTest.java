@@ -71,7 +71,7 @@ final class MvccPropertyTest {
     } else if (dice < 88) {
       compact();
     } else if (dice < 96) {
-      final boolean unused = store.compactStep(1 + random.nextInt(5));
+      final boolean _ = store.compactStep(1 + random.nextInt(5));
     } else if (dice < 98) {
       commit();
     } else {

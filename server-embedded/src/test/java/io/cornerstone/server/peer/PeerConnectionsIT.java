@@ -70,7 +70,7 @@ class PeerConnectionsIT {
         for (int i = 0; i < 10; i++) { // Connections get the threads in turn.
           final URI url = URI.create("http://127.0.0.1:" + clientPort.getPort());
           final ManagedChannel channel = clients.channel(url, Duration.ofMinutes(1)).build();
-          var unused = PeerGrpc.newBlockingStub(channel).probe(ProbeCall.getDefaultInstance());
+          var _ = PeerGrpc.newBlockingStub(channel).probe(ProbeCall.getDefaultInstance());
           channel.shutdownNow();
         }
       } finally {

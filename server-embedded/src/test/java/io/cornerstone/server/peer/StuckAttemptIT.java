@@ -49,7 +49,7 @@ class StuckAttemptIT {
     one.talkTo(7, 7, Map.of(2L, List.of(frontUrl)));
     try (Socket stuck = front.accept()) {
       stuck.getOutputStream().write(SETTINGS);
-      var unused = threads.submit(() -> answerPings(stuck));
+      var _ = threads.submit(() -> answerPings(stuck));
 
       two.talkTo(one, 7, 7);
 
@@ -95,6 +95,6 @@ class StuckAttemptIT {
   }
 
   private void relay(Socket from, Socket to) {
-    var unused = threads.submit(() -> from.getInputStream().transferTo(to.getOutputStream()));
+    var _ = threads.submit(() -> from.getInputStream().transferTo(to.getOutputStream()));
   }
 }

@@ -75,8 +75,7 @@ final class SimDisk {
 
   /** The latest term that survives a restart. */
   long term() {
-    long lastTerm =
-        entries.isEmpty() ? start.last().term() : entries.get(entries.size() - 1).term();
+    long lastTerm = entries.isEmpty() ? start.last().term() : entries.getLast().term();
     return Math.max(hardState.term(), lastTerm);
   }
 

@@ -88,7 +88,7 @@ final class SimMember {
     written =
         restored.tail().isEmpty()
             ? restored.snapshot().last()
-            : restored.tail().get(restored.tail().size() - 1).position();
+            : restored.tail().getLast().position();
     syncsEnd = 0;
     reportsEnd = 0;
     tickLength = 6 + random.nextInt(14);
@@ -246,7 +246,7 @@ final class SimMember {
     }
     long write = disk.write(ready.hardState(), ready.entries());
     if (!ready.entries().isEmpty()) {
-      written = ready.entries().get(ready.entries().size() - 1).position();
+      written = ready.entries().getLast().position();
     }
     send(ready.messages());
     afterSync(running, ready, write);

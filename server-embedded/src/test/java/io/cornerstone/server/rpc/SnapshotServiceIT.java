@@ -53,7 +53,7 @@ class SnapshotServiceIT {
     fill(3);
     List<SnapshotResponse> responses = new ArrayList<>();
     snapshot().forEachRemaining(responses::add);
-    final SnapshotResponse digest = responses.remove(responses.size() - 1);
+    final SnapshotResponse digest = responses.removeLast();
     long size = responses.stream().mapToLong(response -> response.getBlob().size()).sum();
     assertThat(rpc.member.openViews.get()).isZero();
     assertThat(size).isGreaterThan(3 << 20).isEqualTo(size / 4096 * 4096);

@@ -78,7 +78,7 @@ final class AccessClients {
                 return;
               }
               final RunningMember member = Objects.requireNonNull(at.life()).member();
-              var unused =
+              var _ =
                   call.apply(member).whenComplete((answer, failure) -> later(pauseNanosMax, call));
             });
   }

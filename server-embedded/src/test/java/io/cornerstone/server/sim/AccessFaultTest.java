@@ -75,6 +75,6 @@ class AccessFaultTest {
 
   private static void found(Scenario story, CommandKind kind, Message.Builder request) {
     final SimMember leader = story.leader();
-    var unused = story.await(story.running(leader).propose(kind, request.build(), Identity.SERVER));
+    var _ = story.await(story.running(leader).propose(kind, request.build(), Identity.SERVER));
   }
 }

@@ -25,7 +25,7 @@ class AccessSimulationTest {
   private void change(CommandKind kind, Message.Builder request) {
     final SimMember leader = story.leader();
     final Identity root = identity(leader, "root");
-    var unused = story.await(story.running(leader).propose(kind, request.build(), root));
+    var _ = story.await(story.running(leader).propose(kind, request.build(), root));
   }
 
   private Identity identity(SimMember at, String user) {

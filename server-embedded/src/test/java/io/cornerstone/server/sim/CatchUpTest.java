@@ -111,7 +111,7 @@ class CatchUpTest {
     beginSnapshots(story, List.of(follower), "disk", 14);
 
     for (int second = 0; second < 12; second++) {
-      var unused = story.beginPutOf(follower, "k", newValue());
+      var _ = story.beginPutOf(follower, "k", newValue());
       story.world().run(SimWorld.SECOND);
     }
 

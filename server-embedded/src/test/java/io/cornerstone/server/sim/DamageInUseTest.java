@@ -61,7 +61,7 @@ class DamageInUseTest {
     final ScenarioWatch watch = new ScenarioWatch(story.life(sole), "k", "l", 2, 1);
     story.world().run(SimWorld.SECOND);
     final List<Event> given = watch.events(0);
-    final long last = given.isEmpty() ? 1 : given.get(given.size() - 1).getKv().getModRevision();
+    final long last = given.isEmpty() ? 1 : given.getLast().getKv().getModRevision();
     assertThat(given).isEqualTo(story.world().ledger().events("k", "l", 2, last));
   }
 

@@ -238,7 +238,7 @@ class FailingDisksSimulationTest {
   /** Proposes a write, and does not wait for its result. */
   private static void write(SimInstance machine) {
     final PutRequest put = PutRequest.newBuilder().setKey(KvClient.bytes("x")).build();
-    var unused = machine.member().orElseThrow().propose(CommandKind.PUT, put, Identity.SERVER);
+    var _ = machine.member().orElseThrow().propose(CommandKind.PUT, put, Identity.SERVER);
   }
 
   private static void fill(SimInstance machine) {

@@ -57,7 +57,7 @@ final class LockTraffic {
     final long until = site.events().now() + site.random().nextLong(HELD_NANOS_MAX);
     final LeaseGrantRequest grant =
         LeaseGrantRequest.newBuilder().setID(lease).setTTL(TTL_SECONDS).build();
-    var unused =
+    var _ =
         member
             .propose(CommandKind.LEASE_GRANT, grant, Identity.SERVER)
             .thenCompose(
@@ -97,6 +97,6 @@ final class LockTraffic {
 
   private static void release(RunningMember member, long lease) {
     final LeaseRevokeRequest revoke = LeaseRevokeRequest.newBuilder().setID(lease).build();
-    var unused = member.propose(CommandKind.LEASE_REVOKE, revoke, Identity.SERVER);
+    var _ = member.propose(CommandKind.LEASE_REVOKE, revoke, Identity.SERVER);
   }
 }

@@ -107,7 +107,7 @@ final class LoneMember {
 
   /** As {@link #put}, but no time passes. */
   void beginPut(String key, String value) {
-    var unused = running.propose(CommandKind.PUT, putOf(key, value), Identity.NONE);
+    var _ = running.propose(CommandKind.PUT, putOf(key, value), Identity.NONE);
   }
 
   private static PutRequest putOf(String key, String value) {

@@ -74,7 +74,7 @@ final class Operator {
         return;
       }
       world.trace("removal of %s at %s", lost.name(), at.name());
-      var unused = changes.remove(lost.id(), Identity.NONE);
+      var _ = changes.remove(lost.id(), Identity.NONE);
     }
     world.events().after(random.nextLong(JOIN_NANOS_MAX), () -> removeWhenRefused(lost, peerUrls));
   }

@@ -109,9 +109,9 @@ class RoomMakerSimulationTest {
 
   private void repeatAmidSmallWrites(long cost) {
     for (int i = 0; i < 300; i++) {
-      var unused = lone.running().makeRoom(cost);
-      var unusedFirst = lone.put("key0", VALUE);
-      var unusedSecond = lone.put("key1", VALUE);
+      var _ = lone.running().makeRoom(cost);
+      var _ = lone.put("key0", VALUE);
+      var _ = lone.put("key1", VALUE);
     }
   }
 

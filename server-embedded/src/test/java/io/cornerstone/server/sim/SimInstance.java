@@ -332,7 +332,7 @@ final class SimInstance {
             then.run();
           }
         };
-    var unused =
+    var _ =
         ending
             .loop
             .leave()
@@ -450,8 +450,8 @@ final class SimInstance {
         fleet.started(member);
         member.start();
         final SimHosted running = new SimHosted(member, threads, stopped, new AtomicBoolean());
-        var unused = stopped.thenRun(running::close);
-        var unusedToo = failure.thenAccept(running::fail);
+        var _ = stopped.thenRun(running::close);
+        var _ = failure.thenAccept(running::fail);
         return running;
       } catch (IOException | UncheckedIOException e) {
         fleet.checkIsDiskFault(name + " cannot open its member", e);

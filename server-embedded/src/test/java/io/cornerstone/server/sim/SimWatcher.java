@@ -89,7 +89,7 @@ final class SimWatcher {
     if (response.getFragment() || fragments.isEmpty()) {
       return;
     }
-    final long last = fragments.get(fragments.size() - 1).getKv().getModRevision();
+    final long last = fragments.getLast().getKv().getModRevision();
     world.check(
         last <= world.ledger().last(),
         "%s received revision %d, which no member has applied",

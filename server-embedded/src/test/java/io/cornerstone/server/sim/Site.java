@@ -171,7 +171,7 @@ final class Site {
           } else if (to.isEmpty()) {
             result.cancel(false);
           } else if (areConnected(from, to.get())) {
-            var unused =
+            var _ =
                 to.get()
                     .called(report, () -> pulse(to.get(), from, result, onPulse))
                     .whenComplete((answer, lost) ->

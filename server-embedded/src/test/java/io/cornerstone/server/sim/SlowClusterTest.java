@@ -87,7 +87,7 @@ class SlowClusterTest {
       story.life(member).scheduler().slowDown("sync", () -> 2 * SECOND);
     }
     final long revision = story.running(leader).currentRevision();
-    var unused = story.beginCompact(leader, revision);
+    var _ = story.beginCompact(leader, revision);
     assertCalm(story, 60 * SECOND);
     assertThat(story.running(behind).currentRevision()).isGreaterThan(revision);
   }
@@ -117,7 +117,7 @@ class SlowClusterTest {
     story.world().members().forEach(member -> hang(story, member, Hang.LOG, 60 * SECOND));
     assertCalm(story, 20 * SECOND);
     assertThat(story.running(leader).stall()).get().returns(Stall.Cause.LOG, Stall::cause);
-    var unused = story.beginPut(leader, "k", 0);
+    var _ = story.beginPut(leader, "k", 0);
     assertCalm(story, 20 * SECOND);
   }
 

@@ -103,7 +103,7 @@ class StallTest {
     final Scenario story = settled(1, 3);
     final SimMember sick = story.follower();
     final CompletableFuture<Boolean> withdrawn = new CompletableFuture<>();
-    var unused = story.running(sick).onWithdrawn(() -> withdrawn.complete(true));
+    var _ = story.running(sick).onWithdrawn(() -> withdrawn.complete(true));
     hang(story, sick, Hang.APPLY, 60 * SECOND);
     final CompletableFuture<?> read = story.get(sick, "k");
     story.world().run(4 * SECOND);
@@ -126,7 +126,7 @@ class StallTest {
     final Scenario story = settled(1, 3);
     final RunningMember sick = story.running(story.leader());
     hang(story, story.leader(), Hang.WHOLE_DISK, 60 * SECOND);
-    var unused = story.beginPut(story.leader(), "k", 0);
+    var _ = story.beginPut(story.leader(), "k", 0);
     story.isolate(story.leader());
     story.world().run(4 * SECOND);
     assertThat(sick.raftStatus().leader()).isZero();

@@ -84,7 +84,7 @@ final class SteadyClient {
     final long sent = now();
     final CompletableFuture<Long> renewal = running().renewLease(leaseId);
     world.events().after(TTL_NANOS / 3, () -> renewal.cancel(false));
-    var unused =
+    var _ =
         renewal.whenComplete((ttl, failure) -> {
           if (failure != null) {
             world.events().after(MILLI, this::renew);
@@ -101,7 +101,7 @@ final class SteadyClient {
       return;
     }
     callSince = callSince < 0 ? now() : callSince;
-    var unused =
+    var _ =
         call.get()
             .whenComplete((answer, failure) -> {
               if (failure == null) {

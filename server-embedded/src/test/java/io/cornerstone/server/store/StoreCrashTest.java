@@ -223,7 +223,7 @@ final class StoreCrashTest {
       return true;
     }
     try {
-      StoreModel expected = script.commits().get(script.commits().size() - 1).copy();
+      StoreModel expected = script.commits().getLast().copy();
       expected.verifyOpened(engine);
       return false;
     } catch (UncheckedIOException e) {

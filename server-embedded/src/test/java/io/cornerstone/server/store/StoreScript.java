@@ -214,7 +214,7 @@ final class StoreScript {
 
   /** Restores a view to another directory, and compares. */
   void restoreView(Path elsewhere) throws IOException {
-    StoreModel expected = commits.get(commits.size() - 1).copy();
+    StoreModel expected = commits.getLast().copy();
     ByteArrayOutputStream stream = new ByteArrayOutputStream();
     try (Engine.View view = engine.view()) {
       assertThat(view.applied()).isEqualTo(expected.applied);

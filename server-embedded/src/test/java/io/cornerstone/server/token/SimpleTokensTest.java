@@ -141,7 +141,7 @@ class SimpleTokensTest {
     assertThat(tokens.size()).isEqualTo(SimpleTokens.TOKENS_PER_USER_MAX + 1);
     assertThat(isValid(other)).isTrue();
     assertThat(isValid(unused)).isFalse();
-    assertThat(isValid(latest.get(latest.size() - 1))).isTrue();
+    assertThat(isValid(latest.getLast())).isTrue();
   }
 
   @Test

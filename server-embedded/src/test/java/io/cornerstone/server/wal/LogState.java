@@ -35,7 +35,7 @@ record LogState(SnapshotMeta start, HardState hardState, List<Entry> entries) {
   }
 
   LogPosition last() {
-    return entries.isEmpty() ? start.last() : entries.get(entries.size() - 1).position();
+    return entries.isEmpty() ? start.last() : entries.getLast().position();
   }
 
   LogState appended(@Nullable HardState changed, List<Entry> more) {

@@ -268,6 +268,6 @@ class EventLimitTest {
   }
 
   private static WatchResponse last(RecordingSink sink) {
-    return sink.all().get(sink.all().size() - 1);
+    return sink.all().getLast();
   }
 }

@@ -116,7 +116,7 @@ final class SimClient implements WatchSink {
     List<Event> events = response.getEventsList();
     eventsSeen += events.size();
     long first = events.get(0).getKv().getModRevision();
-    long last = events.get(events.size() - 1).getKv().getModRevision();
+    long last = events.getLast().getKv().getModRevision();
     assertThat(revision(response)).isGreaterThanOrEqualTo(last);
     assertThat(events.stream().map(event -> event.getKv().getModRevision()).distinct().count())
         .isLessThanOrEqualTo(Replay.REVISIONS_MAX);

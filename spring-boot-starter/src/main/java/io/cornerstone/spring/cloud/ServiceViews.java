@@ -79,7 +79,7 @@ final class ServiceViews implements AutoCloseable {
       return ParkingFuture.completedFuture(List.of());
     }
     View view = view(sessions.get(), service);
-    return view.firstRead().thenApply(unused -> view.lookUp());
+    return view.firstRead().thenApply(_ -> view.lookUp());
   }
 
   private synchronized View view(SessionKeeper keeper, String service) {
@@ -100,7 +100,7 @@ final class ServiceViews implements AutoCloseable {
     ServiceView<ServiceInstance> view =
         new Service<>(client, prefix + service, new InstanceCodec(service)).discover(keeper);
     AtomicBoolean wasMissed = new AtomicBoolean();
-    var unusedListener =
+    var _ =
         view.listen(instances -> {
           onChange.accept(service);
           Catalog watched = catalog;
@@ -108,7 +108,7 @@ final class ServiceViews implements AutoCloseable {
             watched.onServices.run();
           }
         });
-    var unusedEnd = view.ended().whenComplete((result, failure) -> onChange.accept(service));
+    var _ = view.ended().whenComplete((result, failure) -> onChange.accept(service));
     CompletableFuture<?> firstRead =
         Calls.within(client.config().callTimeout(), view.ready())
             .thenAccept(isRead -> {

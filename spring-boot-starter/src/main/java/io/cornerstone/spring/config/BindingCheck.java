@@ -70,7 +70,7 @@ final class BindingCheck {
             new PropertySourcesPlaceholdersResolver(sources));
     try {
       Bindable<Object> scratch = scratch(bean);
-      var unused = binder.bind(bean.getAnnotation().prefix(), scratch, handler(bean));
+      var _ = binder.bind(bean.getAnnotation().prefix(), scratch, handler(bean));
       return Optional.empty();
     } catch (BindException e) {
       // The application's own converters are unknown here. The rebinding will try them.

@@ -260,7 +260,7 @@ final class Rebinder {
     for (String name : beans.getBeanDefinitionNames()) {
       BeanDefinition definition = beans.getBeanDefinition(name);
       if ("refresh".equals(definition.getScope()) && !definition.isLazyInit()) {
-        var unused = beans.getBean(name);
+        var _ = beans.getBean(name);
       }
     }
   }

@@ -107,7 +107,7 @@ final class Refresher implements SmartLifecycle {
       for (KeyRange range : imports.ranges()) {
         Cache<Bytes> cache = Cache.open(client, range, Codec.BYTES, CacheOptions.DEFAULT);
         caches.add(cache);
-        var unused = cache.listen(this);
+        var _ = cache.listen(this);
       }
       thread.setDaemon(true);
       thread.start();

@@ -178,7 +178,7 @@ final class RegistryLock implements Lock {
     boolean isInterrupted = Thread.interrupted();
     AtomicReference<Hold> found = new AtomicReference<>();
     try {
-      var unused = LockAccess.get().ignoringTransactions(lock).runIfFree(found::set);
+      var _ = LockAccess.get().ignoringTransactions(lock).runIfFree(found::set);
     } catch (InterruptedException e) {
       isInterrupted = true;
     } catch (HoldLostException | TimeoutException e) {

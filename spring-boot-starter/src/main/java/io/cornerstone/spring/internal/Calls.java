@@ -31,7 +31,7 @@ public final class Calls {
   @CanIgnoreReturnValue
   public static CompletableFuture<?> after(Duration delay, Runnable action) {
     CompletableFuture<Boolean> timer = new ParkingFuture<>();
-    var unused = timer.thenRun(action);
+    var _ = timer.thenRun(action);
     return TimerThread.completeOnTimeout(timer, true, delay);
   }
 }

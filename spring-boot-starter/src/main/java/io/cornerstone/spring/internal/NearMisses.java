@@ -57,7 +57,7 @@ public final class NearMisses {
       ConfigurationProperties group =
           context.findAnnotationOnBean(bean, ConfigurationProperties.class);
       if (group != null && group.prefix().startsWith(ROOT)) {
-        var unused = context.getBean(bean);
+        var _ = context.getBean(bean);
       }
     }
     BoundConfigurationProperties bound = BoundConfigurationProperties.get(context);

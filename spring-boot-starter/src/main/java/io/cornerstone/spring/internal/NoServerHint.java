@@ -45,7 +45,7 @@ public final class NoServerHint implements Instrumentation {
                 return outcome -> ended(client, outcome);
               }
             });
-    var unused = answered.thenRun(registration::close);
+    var _ = answered.thenRun(registration::close);
   }
 
   private void ended(Client client, CallOutcome outcome) {

@@ -86,7 +86,7 @@ public final class WorkSetup implements SmartInitializingSingleton {
     public void intercept(Invocation work) throws Exception {
       // Only once runs on the thread of a caller. All other work shares pooled threads.
       boolean hasCaller = work.kind().equals("once");
-      try (Registration unused = hasCaller ? () -> {} : CallerContext.ofNoCaller().enter()) {
+      try (Registration _ = hasCaller ? () -> {} : CallerContext.ofNoCaller().enter()) {
         current().intercept(work);
       }
     }

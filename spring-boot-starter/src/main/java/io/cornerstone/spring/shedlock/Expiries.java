@@ -62,7 +62,7 @@ final class Expiries {
   }
 
   private void expire(KeyValue version) {
-    var unused =
+    var _ =
         repeatInOutage(() -> delete(version.key(), unchanged(version)))
             .thenRun(() -> forget(version));
   }

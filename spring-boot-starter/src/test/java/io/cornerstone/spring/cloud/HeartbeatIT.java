@@ -46,8 +46,7 @@ class HeartbeatIT {
     }
 
     void await(String... services) {
-      eventually(
-          () -> !history.isEmpty() && history.get(history.size() - 1).equals(List.of(services)));
+      eventually(() -> !history.isEmpty() && history.getLast().equals(List.of(services)));
     }
   }
 

@@ -69,7 +69,7 @@ class OutsideTomcatIT {
   @Test
   void warnsWithoutThePortAndRegistersWithIt(@TempDir Path folder, CapturedOutput log)
       throws Exception {
-    try (AutoCloseable unused = deploy(new War(PORT + "=8080"), folder)) {
+    try (AutoCloseable _ = deploy(new War(PORT + "=8080"), folder)) {
       eventually(() -> cluster.under("services/application/").size() == 1);
       assertThat(log).doesNotContain(PORT);
     }

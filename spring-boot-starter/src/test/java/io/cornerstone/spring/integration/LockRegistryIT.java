@@ -126,7 +126,7 @@ class LockRegistryIT {
     LockRegistryLeaderInitiator initiator = new LockRegistryLeaderInitiator(one, candidate);
     initiator.setHeartBeatMillis(250);
     initiator.setBusyWaitMillis(1);
-    AutoCloseable unused = cluster.closing(initiator::destroy);
+    AutoCloseable _ = cluster.closing(initiator::destroy);
     initiator.start();
     eventually(() -> !log.isEmpty());
 

@@ -190,7 +190,7 @@ final class DemoShop implements AutoCloseable {
   private static void work(CoordinatedHold hold, int millis) throws InterruptedException {
     CountDownLatch asked = new CountDownLatch(1);
     hold.onReleaseRequested(request -> asked.countDown());
-    boolean unused = asked.await(about(millis), TimeUnit.MILLISECONDS);
+    boolean _ = asked.await(about(millis), TimeUnit.MILLISECONDS);
   }
 
   private static void pause(int millis) throws InterruptedException {

@@ -34,7 +34,7 @@ record Span(Bytes from, @Nullable Bytes until) {
   static List<Span> merge(List<Span> spans) {
     List<Span> merged = new ArrayList<>();
     for (Span next : spans.stream().sorted(Comparator.comparing(Span::from)).toList()) {
-      Span last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
+      Span last = merged.isEmpty() ? null : merged.getLast();
       if (last == null || (last.until != null && last.until.compareTo(next.from) < 0)) {
         merged.add(next);
       } else if (last.endsBefore(next)) {

@@ -94,7 +94,7 @@ public final class Viewer implements AutoCloseable {
     this.clock = clock;
     this.log = new ChangeLog(clock.millis() * 1000);
     this.rates = new QueueRates(clock.instant());
-    var unused =
+    var _ =
         client.observe(
             new ClientObserver() {
               @Override

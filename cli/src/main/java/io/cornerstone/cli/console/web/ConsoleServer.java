@@ -109,7 +109,7 @@ public final class ConsoleServer implements AutoCloseable {
     server.createContext("/", router);
     server.setExecutor(requests);
     server.start();
-    Future<?> unused =
+    Future<?> _ =
         sweeper.scheduleWithFixedDelay(
             logins::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
   }

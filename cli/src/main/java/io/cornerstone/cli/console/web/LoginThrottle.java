@@ -31,6 +31,6 @@ final class LoginThrottle {
 
   /** Takes back an attempt that has succeeded. */
   synchronized void succeeded(String source) {
-    attempts.computeIfPresent(source, (unused, made) -> made > 1 ? made - 1 : null);
+    attempts.computeIfPresent(source, (_, made) -> made > 1 ? made - 1 : null);
   }
 }

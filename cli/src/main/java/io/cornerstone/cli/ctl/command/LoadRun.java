@@ -69,7 +69,7 @@ final class LoadRun {
     }
     Console console = context.console();
     long sentAt = console.nanos();
-    CompletableFuture<PutResult> unused =
+    CompletableFuture<PutResult> _ =
         client
             .kv()
             .put(prefix.concat(Bytes.of(key)), Bytes.of(new byte[valueBytes]))

@@ -72,7 +72,7 @@ final class MirrorRun implements WatchListener {
       if (!page.more()) {
         return options.revision();
       }
-      Bytes last = page.kvs().get(page.kvs().size() - 1).key();
+      Bytes last = page.kvs().getLast().key();
       range = KeyRange.between(KeyOrder.successor(last), range.rangeEnd());
     }
   }

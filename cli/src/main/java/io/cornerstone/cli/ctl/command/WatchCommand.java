@@ -115,8 +115,7 @@ final class WatchCommand extends CtlCommand {
       return;
     }
     WatchPrinter printer = new WatchPrinter(context(), command);
-    CompletableFuture<WatchEnd> unused =
-        parsed.options.watch(client(), keys).listen(printer).ended();
+    CompletableFuture<WatchEnd> _ = parsed.options.watch(client(), keys).listen(printer).ended();
   }
 
   private static List<String> words(String line) {

@@ -67,7 +67,7 @@ final class KeyWriter {
 
   /** A write of unknown outcome is repeated, which does not change its result. */
   private void send(List<Op> batch, int tries) {
-    var unused =
+    var _ =
         client
             .txn()
             .then(batch)

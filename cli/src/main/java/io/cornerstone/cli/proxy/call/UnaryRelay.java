@@ -23,7 +23,7 @@ public record UnaryRelay(
     return new SingleRequest(client) {
       @Override
       void serve(byte[] request) {
-        var unused =
+        var _ =
             source
                 .apply(headers, request)
                 .exceptionally(failure -> Reply.failed(Status.fromThrowable(failure)))

@@ -50,7 +50,7 @@ public final class EndpointSync {
 
   /** Reads the member list until the executor is closed. */
   public void start() {
-    var unused =
+    var _ =
         calls
             .call(
                 ClusterGrpc.getMemberListMethod(),

@@ -57,7 +57,7 @@ public final class ProxyRegistry {
 
   /** Keeps the registration alive until the executor is closed. */
   public void start() {
-    var unused =
+    var _ =
         renew()
             .thenCompose(any -> register())
             .whenCompleteAsync(

@@ -44,7 +44,7 @@ public final class ProxyPages {
   }
 
   private static RequestBody health(Exchange exchange, CompletableFuture<String> check) {
-    var unused =
+    var _ =
         check.thenAcceptAsync(
             reason -> {
               JsonObject body = new JsonObject();

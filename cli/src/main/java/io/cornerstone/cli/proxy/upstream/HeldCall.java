@@ -37,7 +37,7 @@ final class HeldCall<Q, P> extends ClientCall<Q, P> {
   @Override
   public void start(Listener<P> listener, Metadata headers) {
     run(() -> call.start(listener, headers));
-    var unused =
+    var _ =
         admission.thenAccept(verdict -> {
           if (verdict.isOk()) {
             release();

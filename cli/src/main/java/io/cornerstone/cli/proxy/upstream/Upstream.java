@@ -145,7 +145,7 @@ public final class Upstream {
     }
     if (isProbing.compareAndSet(false, true)) {
       CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(PROBE_SECONDS, TimeUnit.SECONDS);
-      var unused =
+      var _ =
           call(connection, CHECK, new Caller(null, true).headers(), new byte[0], options)
               .thenAccept(reply -> probed(reply.status()));
     }

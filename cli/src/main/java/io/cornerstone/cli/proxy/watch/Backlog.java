@@ -102,7 +102,7 @@ final class Backlog {
       bytes +=
           (long) OVERHEAD_BYTES + event.key.size() + event.plain.length + event.withPrevKv.length;
     }
-    next = encoded.get(encoded.size() - 1).revision + 1;
+    next = encoded.getLast().revision + 1;
     batches.put(
         next - 1,
         new Batch(

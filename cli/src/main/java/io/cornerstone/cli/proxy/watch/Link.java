@@ -172,7 +172,7 @@ final class Link {
     if (progressSupport == ProgressSupport.UNKNOWN) {
       progressSupport = ProgressSupport.CHECKING;
       CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(STATUS_SECONDS, TimeUnit.SECONDS);
-      var unused =
+      var _ =
           member()
               .call(STATUS, caller.headers(), new byte[0], options)
               .thenAcceptAsync(reply -> checked(reply, number), executor);

@@ -41,7 +41,7 @@ final class FakeZooKeeper implements AutoCloseable {
   FakeZooKeeper() throws IOException {
     port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     put("/", "");
-    var unused = threads.submit(this::accept);
+    var _ = threads.submit(this::accept);
   }
 
   String address() {
@@ -85,7 +85,7 @@ final class FakeZooKeeper implements AutoCloseable {
   private Void accept() throws IOException {
     while (true) {
       Socket socket = port.accept();
-      var unused = threads.submit(() -> serve(socket));
+      var _ = threads.submit(() -> serve(socket));
     }
   }
 

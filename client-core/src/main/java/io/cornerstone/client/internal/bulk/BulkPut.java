@@ -105,7 +105,7 @@ public final class BulkPut<R> {
   }
 
   private void start() {
-    var unused = result.whenComplete((written, failure) -> cancelOpenBatch());
+    var _ = result.whenComplete((written, failure) -> cancelOpenBatch());
     try {
       batches.open();
     } catch (Throwable e) {
@@ -169,7 +169,7 @@ public final class BulkPut<R> {
     if (result.isDone()) {
       cancelOpenBatch();
     }
-    var unused =
+    var _ =
         answer.whenComplete((written, failure) -> {
           if (failure == null) {
             onConfirmed(batch, written);

@@ -72,7 +72,7 @@ public final class ClientFuture<T> extends WaiterFuture<T> {
       mapping = next;
     }
     // For that case, and for an outcome that is already on its way.
-    var unused =
+    var _ =
         whenComplete((value, failure) -> {
           if (failure == null) {
             next.succeed(value);
@@ -127,7 +127,7 @@ public final class ClientFuture<T> extends WaiterFuture<T> {
     if (!isDone()) {
       Registration late =
           Environment.around(callbacks).timer(timeout, () -> TimerThread.runOutside(whenLate));
-      var unused = whenComplete((value, failure) -> late.close());
+      var _ = whenComplete((value, failure) -> late.close());
     }
     return this;
   }

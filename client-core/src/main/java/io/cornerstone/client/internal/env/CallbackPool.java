@@ -100,7 +100,7 @@ final class CallbackPool extends ThreadPoolExecutor {
       }
       task.run();
       finished.increment();
-      boolean unused = Thread.interrupted(); // An interrupt must not reach the next task.
+      boolean _ = Thread.interrupted(); // An interrupt must not reach the next task.
     }
   }
 

@@ -28,9 +28,9 @@ final class DelayThread {
     }
     Executor delayed = CompletableFuture.delayedExecutor(0, TimeUnit.SECONDS, Runnable::run);
     CompletableFuture<Thread> trigger = new CompletableFuture<>();
-    var unusedStage = trigger.thenRunAsync(() -> {}, delayed);
+    var _ = trigger.thenRunAsync(() -> {}, delayed);
     ForkJoinPool pool = new ForkJoinPool(1);
-    var unused = trigger.completeAsync(Thread::currentThread, pool);
+    var _ = trigger.completeAsync(Thread::currentThread, pool);
     pool.shutdown();
     try {
       // Waiting for the future instead could run the dependent stage on this thread.

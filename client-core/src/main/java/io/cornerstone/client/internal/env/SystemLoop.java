@@ -104,7 +104,7 @@ final class SystemLoop implements Loop {
   private void run() {
     while (!hasEnded) {
       LockSupport.parkNanos(this, runNext());
-      boolean unused = Thread.interrupted(); // An interrupt would end each later sleep.
+      boolean _ = Thread.interrupted(); // An interrupt would end each later sleep.
     }
   }
 

@@ -441,7 +441,7 @@ public final class LeaseKeeper {
 
     @Override
     public void sendAlone(long lease, long sentAt, long timeoutNanos) {
-      var unused =
+      var _ =
           transport
               .callOnLoop(RENEW, request(lease), Duration.ofNanos(timeoutNanos))
               .whenComplete(

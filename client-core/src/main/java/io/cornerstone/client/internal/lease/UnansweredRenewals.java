@@ -34,7 +34,7 @@ final class UnansweredRenewals {
       return;
     }
     hasAsked = true;
-    var unused =
+    var _ =
         transport
             .callOnLoop(
                 CallSpec.read(ClusterGrpc.getMemberListMethod(), list -> !list.hasHeader()),

@@ -121,7 +121,7 @@ public record GrpcLeases(Transport transport, LeaseKeeper keeper, CallTimeout ti
                     keeper.keepGranted(grant.id(), sentAt.get(), grant.ttl().toNanos(), listener)));
     ClientFuture<KeepAlive> future =
         transport.call(spec, request, timeout, () -> sentAt.set(keeper.now()));
-    CompletableFuture<KeepAlive> unused =
+    CompletableFuture<KeepAlive> _ =
         future.whenComplete((handle, failure) -> claim.settled(handle));
     return future;
   }

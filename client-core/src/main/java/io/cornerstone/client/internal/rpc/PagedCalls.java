@@ -106,7 +106,7 @@ record PagedCalls(Transport transport, CallTimeout timeout) {
       }
       ClientFuture<List<GetResult>> found = new ClientFuture<>(Runnable::run);
       result.onAbandoned(() -> found.cancel(false));
-      CompletableFuture<R> unused =
+      CompletableFuture<R> _ =
           found
               .thenApply(applied::result)
               .thenApply(finisher)

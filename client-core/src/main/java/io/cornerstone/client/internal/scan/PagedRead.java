@@ -129,7 +129,7 @@ public final class PagedRead<R> {
   private void run(Supplier<CompletableFuture<R>> read) {
     Object history = source.history();
     bytesOfEarlierGets = 0;
-    CompletableFuture<R> unused =
+    CompletableFuture<R> _ =
         read.get()
             .whenComplete((value, failure) -> {
               claim.release();

@@ -130,7 +130,7 @@ public final class Scan implements Flow.Subscription {
     page = serializable ? page.withSerializable() : page;
     CompletableFuture<GetResult> answer = pages.page(new KeyRange(next, range.rangeEnd()), page);
     executor = answer.defaultExecutor();
-    CompletableFuture<GetResult> unused = answer.whenCompleteAsync(this::answered, executor);
+    CompletableFuture<GetResult> _ = answer.whenCompleteAsync(this::answered, executor);
   }
 
   private void answered(@Nullable GetResult result, @Nullable Throwable failure) {

@@ -90,7 +90,7 @@ public final class StreamedPages implements Pages {
             silenceMax,
             fresh);
     fresh.stream.complete(stream);
-    CompletableFuture<Boolean> unused =
+    CompletableFuture<Boolean> _ =
         stream.whenComplete((done, failure) -> {
           if (failure != null) {
             failed(fresh, failure);
@@ -116,7 +116,7 @@ public final class StreamedPages implements Pages {
       wanted.page.cancel(false);
       return;
     }
-    CompletableFuture<GetResult> unused =
+    CompletableFuture<GetResult> _ =
         gets.page(wanted.rest, wanted.options)
             .whenComplete((result, failure) -> {
               if (failure != null) {
@@ -163,7 +163,7 @@ public final class StreamedPages implements Pages {
     }
 
     void cancel() {
-      CompletableFuture<Boolean> unused = stream.thenApply(open -> open.cancel(false));
+      CompletableFuture<Boolean> _ = stream.thenApply(open -> open.cancel(false));
     }
 
     @Override

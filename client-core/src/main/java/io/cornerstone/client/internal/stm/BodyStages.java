@@ -67,7 +67,7 @@ public final class BodyStages {
     if (answer.isDone()) {
       delivery.run();
     } else {
-      var unused = answer.whenComplete((value, failure) -> mailbox.deliver(read, delivery));
+      var _ = answer.whenComplete((value, failure) -> mailbox.deliver(read, delivery));
     }
     return read;
   }
@@ -88,7 +88,7 @@ public final class BodyStages {
   /** Returns the result of the body once it is safe to commit. */
   public <T> CompletableFuture<T> resultOf(CompletionStage<T> body) {
     CompletableFuture<T> returned = new ParkingFuture<>();
-    var unused =
+    var _ =
         body.handle((value, failure) -> {
           advance(() -> phase = failure == null ? Phase.RETURNED : Phase.FAILED);
           return failure == null

@@ -56,7 +56,7 @@ public final class Mailbox implements Executor {
     @Override
     public void run() {
       Executor target = recipient == null ? Mailbox.this : callbacks;
-      try (Registration unused = new Redirect(callbacks, target).enter()) {
+      try (Registration _ = new Redirect(callbacks, target).enter()) {
         code.run();
       }
     }
@@ -77,7 +77,7 @@ public final class Mailbox implements Executor {
 
   /** Starts a call of the client, which then completes in a step. Never throws. */
   public <T> CompletableFuture<T> send(Supplier<CompletableFuture<T>> call) {
-    try (Registration unused = new Redirect(callbacks, this).enter()) {
+    try (Registration _ = new Redirect(callbacks, this).enter()) {
       return call.get();
     } catch (Throwable e) {
       return failedFuture(e);

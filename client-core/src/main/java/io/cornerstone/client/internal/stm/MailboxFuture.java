@@ -91,7 +91,7 @@ public class MailboxFuture<T> extends ParkingFuture<T> {
   private CompletableFuture<T> limit(long nanos, Runnable whenLate) {
     Runnable withStages = () -> TimerThread.runOutside(whenLate);
     Registration timer = mailbox.environment().timer(Duration.ofNanos(nanos), withStages);
-    var unused = whenComplete((value, failure) -> timer.close());
+    var _ = whenComplete((value, failure) -> timer.close());
     return this;
   }
 

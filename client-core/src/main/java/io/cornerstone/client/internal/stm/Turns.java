@@ -153,7 +153,7 @@ public final class Turns {
     if (turn.limit == null && turn.isFirst()) {
       turn.limit = environment.timer(PATIENCE.dividedBy(line.overruns + 1L), () -> overrun(turn));
       // The timer keeps the next body out of this monitor, also with a direct callback executor.
-      Registration unused = environment.timer(Duration.ZERO, () -> turn.begun.complete(null));
+      Registration _ = environment.timer(Duration.ZERO, () -> turn.begun.complete(null));
     }
   }
 

@@ -66,7 +66,7 @@ public final class Tls {
 
   private static ChannelCredentials credentials(
       TrustManager trust, @Nullable KeyManager key, TlsFiles offered) throws SSLException {
-    try (NettyLocals unused = NettyLocals.temporary()) {
+    try (NettyLocals _ = NettyLocals.temporary()) {
       return NettySslContextChannelCredentials.create(builder(trust, key, offered).build());
     }
   }

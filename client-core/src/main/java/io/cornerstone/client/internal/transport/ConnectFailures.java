@@ -143,7 +143,7 @@ final class ConnectFailures {
     if (causes.isEmpty()) {
       return "no details";
     }
-    Throwable root = causes.get(causes.size() - 1);
+    Throwable root = causes.getLast();
     return root.getMessage() == null ? root.toString() : root.getMessage();
   }
 }

@@ -203,7 +203,7 @@ final class Download<Q, P, R> {
   }
 
   private void endIfRefused(Runnable otherwise) {
-    var unused =
+    var _ =
         Objects.requireNonNull(accessCheck)
             .get()
             .whenComplete((result, thrown) -> {

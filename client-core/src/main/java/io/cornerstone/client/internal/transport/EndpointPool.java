@@ -248,7 +248,7 @@ final class EndpointPool {
         if (known.isEmpty()) {
           made.add(newEndpoint(address));
         }
-        all.add(known.orElseGet(() -> made.get(made.size() - 1)));
+        all.add(known.orElseGet(() -> made.getLast()));
       }
     } catch (IllegalArgumentException e) {
       made.forEach(Endpoint::shutdownNow);

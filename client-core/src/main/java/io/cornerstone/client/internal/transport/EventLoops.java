@@ -101,7 +101,7 @@ final class EventLoops {
       }
       shared = null;
     }
-    Future<?> unused =
+    Future<?> _ =
         group.shutdownGracefully(
             isTerminated ? 0 : QUIET_MILLIS, END_MILLIS_MAX, TimeUnit.MILLISECONDS);
     if (isTerminated) {

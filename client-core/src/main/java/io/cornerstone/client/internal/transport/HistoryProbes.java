@@ -109,7 +109,7 @@ final class HistoryProbes implements Members {
   private <T> CompletableFuture<T> limited(Answer<T> then) {
     CompletableFuture<T> result = new ParkingFuture<>();
     Loop.Timer timer = transport.pauses().begin(timeout().toNanos(), () -> result.cancel(false));
-    CompletableFuture<T> unused =
+    CompletableFuture<T> _ =
         result.whenComplete((value, late) ->
             transport
                 .seams()
@@ -138,7 +138,7 @@ final class HistoryProbes implements Members {
       return;
     }
     CallSpec<Q, P, Boolean> spec = CallSpec.read(method, onResponse);
-    CompletableFuture<Boolean> unused =
+    CompletableFuture<Boolean> _ =
         new UnaryCall<>(transport, pool.only(member.get()), spec, request, 0)
             .onLoop()
             .start(timeout())

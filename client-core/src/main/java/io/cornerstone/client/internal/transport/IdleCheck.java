@@ -30,7 +30,7 @@ final class IdleCheck {
 
   /** Checks all endpoints after a while, unless one of them has had a call by then. */
   static void schedule(Transport transport) {
-    Loop.Timer unused = transport.seams().loop().schedule(IDLE_NANOS, () -> start(transport));
+    Loop.Timer _ = transport.seams().loop().schedule(IDLE_NANOS, () -> start(transport));
   }
 
   private static void start(Transport transport) {
@@ -64,7 +64,7 @@ final class IdleCheck {
       Status late = Status.UNAVAILABLE.withDescription(ConnectFailures.TIMEOUT);
       report(Statuses.failure(endpoint.address(), false, late));
     } else {
-      Loop.Timer unused = transport.seams().loop().schedule(LOOK_NANOS, this::look);
+      Loop.Timer _ = transport.seams().loop().schedule(LOOK_NANOS, this::look);
     }
   }
 

@@ -149,7 +149,7 @@ final class Logins {
           }
           then.accept(token, failure == null ? null : withHint(Tokens.unwrapped(failure)));
         };
-    var unused =
+    var _ =
         transport
             .callWithoutToken(
                 CallSpec.read(AuthGrpc.getAuthenticateMethod(), AuthenticateResponse::getToken),

@@ -152,7 +152,7 @@ final class MemberSync {
   private void whenDone(
       ClientFuture<MemberListResponse> future,
       BiConsumer<@Nullable MemberListResponse, @Nullable Throwable> then) {
-    CompletableFuture<MemberListResponse> unused =
+    CompletableFuture<MemberListResponse> _ =
         future.whenComplete((answer, failure) ->
             transport.seams().loop().execute(() -> then.accept(answer, failure)));
   }

@@ -27,7 +27,7 @@ final class TidyChannel extends ManagedChannel {
 
   @Override
   public <Q, P> ClientCall<Q, P> newCall(MethodDescriptor<Q, P> method, CallOptions options) {
-    try (NettyLocals unused = NettyLocals.temporary()) {
+    try (NettyLocals _ = NettyLocals.temporary()) {
       return new Call<>(channel.newCall(method, options));
     }
   }
@@ -37,35 +37,35 @@ final class TidyChannel extends ManagedChannel {
     if (!requestConnection) {
       return channel.getState(false); // It only reads a field.
     }
-    try (NettyLocals unused = NettyLocals.temporary()) {
+    try (NettyLocals _ = NettyLocals.temporary()) {
       return channel.getState(true);
     }
   }
 
   @Override
   public void notifyWhenStateChanged(ConnectivityState source, Runnable callback) {
-    try (NettyLocals unused = NettyLocals.temporary()) {
+    try (NettyLocals _ = NettyLocals.temporary()) {
       channel.notifyWhenStateChanged(source, callback);
     }
   }
 
   @Override
   public void resetConnectBackoff() {
-    try (NettyLocals unused = NettyLocals.temporary()) {
+    try (NettyLocals _ = NettyLocals.temporary()) {
       channel.resetConnectBackoff();
     }
   }
 
   @Override
   public void enterIdle() {
-    try (NettyLocals unused = NettyLocals.temporary()) {
+    try (NettyLocals _ = NettyLocals.temporary()) {
       channel.enterIdle();
     }
   }
 
   @Override
   public ManagedChannel shutdown() {
-    try (NettyLocals unused = NettyLocals.temporary()) {
+    try (NettyLocals _ = NettyLocals.temporary()) {
       channel.shutdown();
     }
     return this;
@@ -73,7 +73,7 @@ final class TidyChannel extends ManagedChannel {
 
   @Override
   public ManagedChannel shutdownNow() {
-    try (NettyLocals unused = NettyLocals.temporary()) {
+    try (NettyLocals _ = NettyLocals.temporary()) {
       channel.shutdownNow();
     }
     return this;
@@ -106,35 +106,35 @@ final class TidyChannel extends ManagedChannel {
 
     @Override
     public void start(Listener<P> listener, Metadata headers) {
-      try (NettyLocals unused = NettyLocals.temporary()) {
+      try (NettyLocals _ = NettyLocals.temporary()) {
         super.start(listener, headers);
       }
     }
 
     @Override
     public void request(int messages) {
-      try (NettyLocals unused = NettyLocals.temporary()) {
+      try (NettyLocals _ = NettyLocals.temporary()) {
         super.request(messages);
       }
     }
 
     @Override
     public void sendMessage(Q message) {
-      try (NettyLocals unused = NettyLocals.temporary()) {
+      try (NettyLocals _ = NettyLocals.temporary()) {
         super.sendMessage(message);
       }
     }
 
     @Override
     public void halfClose() {
-      try (NettyLocals unused = NettyLocals.temporary()) {
+      try (NettyLocals _ = NettyLocals.temporary()) {
         super.halfClose();
       }
     }
 
     @Override
     public void cancel(@Nullable String message, @Nullable Throwable cause) {
-      try (NettyLocals unused = NettyLocals.temporary()) {
+      try (NettyLocals _ = NettyLocals.temporary()) {
         super.cancel(message, cause);
       }
     }

@@ -262,7 +262,7 @@ public final class Transport {
     }
     Endpoint own = pool.open(address);
     ClientFuture<R> future = call.apply(pool.only(own));
-    CompletableFuture<R> unused = future.whenComplete((result, failure) -> pool.close(own));
+    CompletableFuture<R> _ = future.whenComplete((result, failure) -> pool.close(own));
     return future;
   }
 

@@ -170,7 +170,7 @@ final class UnaryCall<Q, P, R> implements CallLine.Call {
     }
     BiConsumer<R, @Nullable Throwable> ended =
         (result, failure) -> observer.ended(outcome(failure));
-    CompletableFuture<R> unused =
+    CompletableFuture<R> _ =
         isOnLoop
             ? future.whenCompleteAsync(ended, transport.callbacks())
             : future.whenComplete(ended);

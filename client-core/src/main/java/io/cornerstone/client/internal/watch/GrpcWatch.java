@@ -109,7 +109,7 @@ public record GrpcWatch(
   private Watcher continueIn(AtomicReference<@Nullable History> followed, WatchListener listener) {
     History history = requireNonNullElse(followed.get(), service.history());
     Watcher watcher = service.start(watched, options, startRevision, history, listener);
-    CompletableFuture<Void> unused =
+    CompletableFuture<Void> _ =
         watcher.created().thenRun(() -> followed.compareAndSet(null, service.history()));
     return watcher;
   }

@@ -163,7 +163,7 @@ final class ResyncingWatcher implements Watcher {
       watcher = source.watch(from, known.history(), new Turn());
       plain = watcher;
     }
-    CompletableFuture<Void> unused = watcher.created().thenAccept(created::complete);
+    CompletableFuture<Void> _ = watcher.created().thenAccept(created::complete);
   }
 
   /** Runs a step of a resync. What it throws counts as a failure of the list. */
@@ -189,7 +189,7 @@ final class ResyncingWatcher implements Watcher {
     CompletableFuture<GetResult> asked =
         source.kv().get(listedRange, GetOptions.DEFAULT.withCountOnly());
     listing = asked;
-    CompletableFuture<GetResult> unused =
+    CompletableFuture<GetResult> _ =
         asked.whenCompleteAsync(
             (answer, failure) -> {
               if (failure != null) {
@@ -221,7 +221,7 @@ final class ResyncingWatcher implements Watcher {
             options.noPut() ? pages.withKeysOnly() : pages,
             reader);
     listing = reader.isComplete;
-    CompletableFuture<Boolean> unused =
+    CompletableFuture<Boolean> _ =
         reader.isComplete.whenComplete((complete, failure) -> {
           read.close();
           if (failure != null) {

@@ -37,7 +37,7 @@ final class VersionQuestion {
             StatusRequest.getDefaultInstance(),
             transport.config().callTimeout());
     pending = call;
-    var unused =
+    var _ =
         call.whenComplete((rule, failure) ->
             transport
                 .seams()

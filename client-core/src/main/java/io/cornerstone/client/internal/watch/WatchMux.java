@@ -398,7 +398,7 @@ final class WatchMux {
       entry.fragments = null;
     }
     if (!fresh.isEmpty()) {
-      entry.next = revisionOf(fresh.get(fresh.size() - 1)) + 1;
+      entry.next = revisionOf(fresh.getLast()) + 1;
       entry.hadEvents = true;
       output.events(entry.id, header, fresh);
     }

@@ -43,8 +43,8 @@ final class JobGauges {
   static void record(MeterRegistry registry, String metric, Tags tags, Duration age) {
     synchronized (OF_REGISTRY) {
       OF_REGISTRY
-          .computeIfAbsent(registry, unused -> new HashMap<>())
-          .computeIfAbsent(metric, unused -> new JobGauges(metric, registry.config().clock()))
+          .computeIfAbsent(registry, _ -> new HashMap<>())
+          .computeIfAbsent(metric, _ -> new JobGauges(metric, registry.config().clock()))
           .update(registry, tags, age);
     }
   }

@@ -144,8 +144,8 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
 
   @Override
   public void campaignStarted(String election) {
-    var unused = leaderships(election);
-    var unusedToo = candidates(election);
+    var _ = leaderships(election);
+    var _ = candidates(election);
   }
 
   @Override

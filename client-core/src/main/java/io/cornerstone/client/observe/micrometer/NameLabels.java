@@ -29,7 +29,7 @@ final class NameLabels {
 
   static NameLabels of(MeterRegistry registry) {
     synchronized (OF_REGISTRY) {
-      return OF_REGISTRY.computeIfAbsent(registry, unused -> new NameLabels());
+      return OF_REGISTRY.computeIfAbsent(registry, _ -> new NameLabels());
     }
   }
 
@@ -40,7 +40,7 @@ final class NameLabels {
   }
 
   private synchronized boolean admit(String kind, String label) {
-    Set<String> labels = labelsByKind.computeIfAbsent(kind, unused -> new HashSet<>());
+    Set<String> labels = labelsByKind.computeIfAbsent(kind, _ -> new HashSet<>());
     return labels.contains(label) || (labels.size() < LABELS_PER_KIND_MAX && labels.add(label));
   }
 }

@@ -48,8 +48,8 @@ final class QueueGauges {
     synchronized (REGISTERED) {
       gauges =
           REGISTERED
-              .computeIfAbsent(registry, unused -> new HashMap<>())
-              .computeIfAbsent(tags, unused -> new QueueGauges(clock, now));
+              .computeIfAbsent(registry, _ -> new HashMap<>())
+              .computeIfAbsent(tags, _ -> new QueueGauges(clock, now));
     }
     gauges.last = now;
     gauges.register(registry, tags);

@@ -47,7 +47,7 @@ final class SummedGauges {
 
   private static Sum find(MeterRegistry registry, String name, Tags tags, boolean isAge) {
     synchronized (REGISTERED) {
-      List<Entry> entries = REGISTERED.computeIfAbsent(registry, unused -> new ArrayList<>());
+      List<Entry> entries = REGISTERED.computeIfAbsent(registry, _ -> new ArrayList<>());
       List<Meter> meters = registry.getMeters();
       entries.removeIf(entry -> meters.stream().noneMatch(entry::isOf));
       return entries.stream()

@@ -170,7 +170,7 @@ class BulkPutTest {
   }
 
   private CompletableFuture<Header> last() {
-    return calls.get(calls.size() - 1);
+    return calls.getLast();
   }
 
   private void confirmAll() {

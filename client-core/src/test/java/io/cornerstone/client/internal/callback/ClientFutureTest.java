@@ -116,7 +116,7 @@ class ClientFutureTest {
     CompletableFuture<Boolean> wasInTime =
         future.thenApply(result -> {
           boolean isInTime = System.nanoTime() - deadline < 0;
-          Throwable unused = catchThrowable(waiter::get); // Outlasts the timeout.
+          Throwable _ = catchThrowable(waiter::get); // Outlasts the timeout.
           return isInTime;
         });
     future.complete("answer");
@@ -146,7 +146,7 @@ class ClientFutureTest {
     ClientFuture<String> second = new ClientFuture<>(callbacks::add);
     CompletableFuture<Thread> first =
         WaiterFuture.completeOn(result::dispatch, future).thenApply(any -> Thread.currentThread());
-    var unused = WaiterFuture.completeOn(result::dispatch, second).thenAccept(result::complete);
+    var _ = WaiterFuture.completeOn(result::dispatch, second).thenAccept(result::complete);
     CompletableFuture<Integer> ownStage = result.thenApply(String::length);
     result.markOwnStages();
     List<Callable<String>> ways =
@@ -168,7 +168,7 @@ class ClientFutureTest {
   @Test
   void aStageOfTheUserKeepsAllTasksOnTheCallbackExecutor() throws Exception {
     WaiterFuture<String> result = new WaiterFuture<>(callbacks::add);
-    var unused = WaiterFuture.completeOn(result::dispatch, future).thenAccept(result::complete);
+    var _ = WaiterFuture.completeOn(result::dispatch, future).thenAccept(result::complete);
     result.markOwnStages();
     CompletableFuture<Integer> stage = result.thenApply(String::length);
     Future<String> waiter = waiting(result::join);
@@ -183,7 +183,7 @@ class ClientFutureTest {
   @Test
   void anObservedCallStaysOnTheCallbackExecutor() {
     CompletableFuture<Integer> observer = future.thenApply(String::length);
-    var unused = WaiterFuture.completeOn(Runnable::run, future);
+    var _ = WaiterFuture.completeOn(Runnable::run, future);
 
     future.succeed("answer");
 

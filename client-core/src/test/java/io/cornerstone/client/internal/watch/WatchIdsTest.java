@@ -136,7 +136,7 @@ class WatchIdsTest {
   }
 
   private KeyRange lastRange() {
-    WatchCreateRequest last = sent.get(sent.size() - 1).getCreateRequest();
+    WatchCreateRequest last = sent.getLast().getCreateRequest();
     return new KeyRange(ByteStrings.from(last.getKey()), ByteStrings.from(last.getRangeEnd()));
   }
 

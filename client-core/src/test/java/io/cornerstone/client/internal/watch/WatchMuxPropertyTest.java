@@ -181,7 +181,7 @@ class WatchMuxPropertyTest {
       Received received = received(watcher);
       long first = events.get(0).getKv().getModRevision();
       if (!received.revisions.isEmpty()) {
-        long last = received.revisions.get(received.revisions.size() - 1);
+        long last = received.revisions.getLast();
         assertThat(first).as("a revision in two parts").isGreaterThan(last);
       }
       assertThat(first).as("event after its progress").isGreaterThan(received.progress);

@@ -120,7 +120,7 @@ final class LeaderExecutions {
     @Override
     public void stopCaller() {
       if (task.isOfCaller()) {
-        Registration unused = environment.after(Duration.ZERO, this::interrupt);
+        Registration _ = environment.after(Duration.ZERO, this::interrupt);
       }
     }
   }

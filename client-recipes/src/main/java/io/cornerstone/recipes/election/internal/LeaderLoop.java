@@ -285,7 +285,7 @@ public final class LeaderLoop implements Registration {
      * thread.
      */
     public void awaitResignation() {
-      var unused = resignAsync();
+      var _ = resignAsync();
       try {
         if (!tasks.includesCaller()) {
           Deadline.after(context.lifecycle().closeTimeout(), context.client()).await(resigned);

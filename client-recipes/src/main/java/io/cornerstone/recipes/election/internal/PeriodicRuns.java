@@ -102,7 +102,7 @@ public final class PeriodicRuns implements LeaderWork.Code {
     Task task = context.runner().task(new WorkId(WorkId.Kind.PERIODIC_JOB, name, 1));
     task.recordShutdownWith(() -> {
       if (isRepeated(loop)) {
-        var unused = markDue(leadership, lease);
+        var _ = markDue(leadership, lease);
       }
     });
     WorkEnd end = task.runHere(() -> job.run(CoordinatedHold.of(client, leadership)));
@@ -186,7 +186,7 @@ public final class PeriodicRuns implements LeaderWork.Code {
     Mark replaced = last;
     last = new Mark(lease, Deadline.after(rest, client));
     if (replaced != null && replaced.due().leftNanos() > 0) {
-      var unused = client.leases().revoke(replaced.lease()); // If this fails, the lease expires.
+      var _ = client.leases().revoke(replaced.lease()); // If this fails, the lease expires.
     }
   }
 }

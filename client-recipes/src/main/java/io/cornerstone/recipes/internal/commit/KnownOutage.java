@@ -126,7 +126,7 @@ final class KnownOutage {
     }
 
     private void probe() {
-      var unused =
+      var _ =
           client
               .txn()
               .when(Compare.version(PROBED_KEY, Relation.LESS, 0))

@@ -55,7 +55,7 @@ final class PutBuffer {
     } catch (RuntimeException e) {
       put = ParkingFuture.failedFuture(e);
     }
-    var unused = put.whenComplete((id, failure) -> release(item.bytes()));
+    var _ = put.whenComplete((id, failure) -> release(item.bytes()));
     return Optional.of(put);
   }
 
@@ -90,7 +90,7 @@ final class PutBuffer {
       LOG.warn(
           "items of committed transactions wait in memory for the cluster, first for {}", target);
     }
-    var unused = put.whenComplete((id, failure) -> ended(target, failure));
+    var _ = put.whenComplete((id, failure) -> ended(target, failure));
     return true;
   }
 

@@ -155,7 +155,7 @@ final class Contender<T> {
 
   /** Runs a short action when the contender first has to wait for others. */
   void whenBlocked(Runnable action) {
-    var unused = blocked.thenRun(action);
+    var _ = blocked.thenRun(action);
   }
 
   /** Passes the error for a wait that has timed out to a step. */
@@ -357,7 +357,7 @@ final class Contender<T> {
    */
   private void admitAfterWait() {
     if (queues.hasSeveralPermits()) {
-      var unused = // After a refusal, the waiter continues when the key is deleted.
+      var _ = // After a refusal, the waiter continues when the key is deleted.
           new QueuedKeys(keys, createRevision).touch(failure -> endedSession().isPresent());
     }
     admit(createRevision);
@@ -387,7 +387,7 @@ final class Contender<T> {
     CompletableFuture<Void> removal = removeKeys();
     Duration limit = client.config().callTimeout().dividedBy(4);
     Timeouts.complete(client, removal, null, limit);
-    var unused = removal.thenRunAsync(() -> result.complete(none), client.callbackExecutor());
+    var _ = removal.thenRunAsync(() -> result.complete(none), client.callbackExecutor());
   }
 
   private void fail(Throwable failure) {

@@ -214,7 +214,7 @@ final class KeptWatches {
       watch = scope.hasPrevKvs() ? watch.withPrevKv() : watch;
       Watcher started = watch.listen(this);
       watcher.put(started::close);
-      var unused = started.created().thenAccept(revision -> update(() -> startedAt = revision));
+      var _ = started.created().thenAccept(revision -> update(() -> startedAt = revision));
     }
 
     @Override

@@ -164,7 +164,7 @@ final class Predecessors {
 
   private static long lastRevision(GetResult page) {
     List<KeyValue> keys = page.kvs();
-    return keys.get(keys.size() - 1).createRevision();
+    return keys.getLast().createRevision();
   }
 
   private Op before(long revision, int limit) {

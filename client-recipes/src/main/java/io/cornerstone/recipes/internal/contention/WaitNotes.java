@@ -42,7 +42,7 @@ public final class WaitNotes {
     }
     CompletableFuture<Void> closed = new ParkingFuture<>();
     Executor answers = session.client().callbackExecutor();
-    var unused =
+    var _ =
         ContenderKey.enter(keys, List.of(), failure -> closed.isDone(), answers)
             .exceptionally(failure -> {
               // An ordinary note knows better, since it can tell a denial of the lock itself.
@@ -58,7 +58,7 @@ public final class WaitNotes {
   /** Deletes the notes of a resumed session, which its previous process may have left. */
   public static void deleteAll(Session session, String awaited) {
     var own = KeyRange.prefix(WaitNote.prefix(awaited).utf8() + session.leaseId().hex() + "-");
-    var unused = session.client().kv().delete(own);
+    var _ = session.client().kv().delete(own);
   }
 
   /** Reads the notes of some locks, of the locks that their waiters hold, and so on. */

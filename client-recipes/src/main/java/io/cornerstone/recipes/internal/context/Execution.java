@@ -250,7 +250,7 @@ public final class Execution {
             : environment.timer(
                 margin.dividedBy(MARGIN_SHARE),
                 () -> TimerThread.runOutside(() -> due.complete(null)));
-    var unused = due.thenRun(timer::close).thenRun(this::interrupt);
+    var _ = due.thenRun(timer::close).thenRun(this::interrupt);
   }
 
   private void interrupt() {

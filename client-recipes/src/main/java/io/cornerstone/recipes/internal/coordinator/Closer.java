@@ -23,7 +23,7 @@ public final class Closer {
   public void closeOnShutdown() {
     Thread hook = CleanThreads.create("cornerstone-shutdown", false, this::close);
     Runtime.getRuntime().addShutdownHook(hook);
-    var unused = closed.thenRun(() -> removeHook(hook));
+    var _ = closed.thenRun(() -> removeHook(hook));
   }
 
   private static void removeHook(Thread hook) {

@@ -104,10 +104,10 @@ public record Context(
         options.hasSelfDescription()
             ? Optional.of(ThisProcess.identity(client, options.applicationName().orElse(""), name))
             : Optional.empty();
-    var unused =
+    var _ =
         SessionAccess.get()
             .attachment(sessions, Describer.class, () -> new Describer(name, identity));
-    var unusedLimits = PermitLimits.of(sessions);
+    var _ = PermitLimits.of(sessions);
     if (options.stopMargin().isPresent()) {
       SessionAccess.get()
           .attachment(sessions, StopMargin.class, () -> new StopMargin(options.stopMargin().get()));

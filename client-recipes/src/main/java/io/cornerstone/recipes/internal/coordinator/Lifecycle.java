@@ -215,7 +215,7 @@ public final class Lifecycle {
         return part;
       }
     }
-    var unused = closer.get();
+    var _ = closer.get();
     throw closed();
   }
 
@@ -299,7 +299,7 @@ public final class Lifecycle {
   /** Runs a short action as soon as the closing refuses such a caller. */
   public Registration onRefusal(boolean isOfWork, Runnable action) {
     CompletableFuture<Void> refused = new ParkingFuture<>();
-    var unused = refused.whenComplete((never, cancelled) -> action.run());
+    var _ = refused.whenComplete((never, cancelled) -> action.run());
     return cancelOnClose(refused, isOfWork);
   }
 
@@ -335,7 +335,7 @@ public final class Lifecycle {
     if (state == State.UNREGISTERING) {
       unregister();
     }
-    var unused = closeAll(Phase.STOP);
+    var _ = closeAll(Phase.STOP);
     cancelRefusedWaits();
     work.awaitEnd(grace);
     state = State.GRACE_OVER;

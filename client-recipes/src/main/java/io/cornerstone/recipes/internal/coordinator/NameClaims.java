@@ -107,7 +107,7 @@ public final class NameClaims {
 
   /** Reads in the background how other processes use a name now, and warns. */
   public void checkOthers(String name, NameUse use) {
-    var unused =
+    var _ =
         client
             .kv()
             .get(KeyRange.prefix(name + Note.INFIX), OLDEST)

@@ -65,7 +65,7 @@ final class OutageCheck {
     CompletableFuture<Boolean> current =
         requireNonNull(lastProbe.updateAndGet(last -> last.isDone() ? next : last));
     if (current.equals(next)) {
-      var unused =
+      var _ =
           client
               .kv()
               .withTimeout(readTimeout())
@@ -119,7 +119,7 @@ final class OutageCheck {
       if (!watches.contains(this)) {
         return;
       }
-      var unused =
+      var _ =
           probe()
               .thenAccept(isOutage -> {
                 if (isOutage) {

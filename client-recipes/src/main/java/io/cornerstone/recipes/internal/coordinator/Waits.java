@@ -94,10 +94,10 @@ public final class Waits {
   /** Fails an asynchronous wait if the cluster does not answer during the shutdown. */
   public void failInOutage(CompletableFuture<?> wait) {
     CompletableFuture<Void> outage = new ParkingFuture<>();
-    var unused =
+    var _ =
         outage.whenComplete((never, cancelled) -> wait.completeExceptionally(outages.failure()));
     OutageCheck.Watch watch = outages.watch(outage);
-    var unusedEnd = wait.whenComplete((result, failure) -> watch.close());
+    var _ = wait.whenComplete((result, failure) -> watch.close());
   }
 
   /** As {@link Blocking#get}, for a call that closing lets finish. */

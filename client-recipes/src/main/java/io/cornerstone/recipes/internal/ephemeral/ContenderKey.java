@@ -468,7 +468,7 @@ public final class ContenderKey {
    */
   private DeleteResult thenDeleteNote(DeleteResult deleted) {
     Describer.Draft own = note.orElseThrow();
-    var unused = client.txn().when(own.isNotAfter(deleted.revision())).then(own.delete()).commit();
+    var _ = client.txn().when(own.isNotAfter(deleted.revision())).then(own.delete()).commit();
     return deleted;
   }
 

@@ -69,7 +69,7 @@ public final class JointDeletion {
   /** Reports that one of the keys needs no deletion. */
   public static void skip(@Nullable JointDeletion joint) {
     if (joint != null) {
-      var unused = joint.add(List.of());
+      var _ = joint.add(List.of());
     }
   }
 

@@ -45,7 +45,7 @@ final class LateDeletion {
         environment.after(
             pauses.next(),
             () -> {
-              var unused = delete.get(); // After a failure there are further attempts.
+              var _ = delete.get(); // After a failure there are further attempts.
               schedule(attemptsLeft - 1);
             }));
   }

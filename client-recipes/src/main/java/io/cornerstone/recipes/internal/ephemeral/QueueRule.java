@@ -39,7 +39,7 @@ public interface QueueRule {
   /** The smallest range with all rivals. */
   default KeyRange rivals() {
     List<Bytes> prefixes = rivalPrefixes();
-    return ContenderNames.range(prefixes.get(0), prefixes.get(prefixes.size() - 1));
+    return ContenderNames.range(prefixes.get(0), prefixes.getLast());
   }
 
   /** Whether a key is a rival. */

@@ -34,7 +34,7 @@ public final class RefusedDeletion {
             .after(Backoff.about(PAUSE, session.client()), () -> due.complete(null));
     // The timer would keep a closed client in memory.
     Registration sessionEnd = session.onEnded(last -> timer.close());
-    var unused =
+    var _ =
         due.thenRun(sessionEnd::close)
             .thenCompose(paused -> delete.get())
             .whenComplete((deleted, failure) -> {

@@ -80,7 +80,7 @@ public final class Follower<V, T> {
     Follower<V, T> follower = new Follower<>(context, key, source, first);
     follower.handle.adopt(first, first.read().isDone(), WEIGHT + name.length());
     // A copy that was opened in an outage serves later lookups once it has read its keys.
-    var unused = first.read().thenRun(follower.handle::shareIfAbsent);
+    var _ = first.read().thenRun(follower.handle::shareIfAbsent);
     return follower;
   }
 
@@ -108,7 +108,7 @@ public final class Follower<V, T> {
   private void awaitRead(LiveCopy<V, T> copy) {
     if (copy != awaited) {
       awaited = copy;
-      var unused = copy.read().thenRun(() -> known = copy);
+      var _ = copy.read().thenRun(() -> known = copy);
     }
     copy.awaitAnswer();
     if (copy.read().isDone()) {

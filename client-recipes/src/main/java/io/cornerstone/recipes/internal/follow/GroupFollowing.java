@@ -131,7 +131,7 @@ public final class GroupFollowing implements Registration, GroupListener {
 
   /** Reads first, because each follower that is refused logs its end. */
   private void probe() {
-    var unused =
+    var _ =
         group
             .members()
             .whenComplete((members, failure) -> {

@@ -248,7 +248,7 @@ public final class LiveCopy<V, T> implements Registration {
     void start() {
       attempt.put(() -> source.close(opened));
       Immediate<T> listener = next -> steps.execute(() -> changed(next));
-      Registration unused = source.listen(opened, listener); // It ends with the recipe.
+      Registration _ = source.listen(opened, listener); // It ends with the recipe.
       // The value is taken outside of a step, because that can run the user's codec.
       steps.whenDone(
           source.ready(opened).thenApply(ready -> source.get(opened)), this::ready, this::refused);

@@ -64,7 +64,7 @@ public final class Subscription<T> implements Registration, Topic.Subscriber<T> 
 
   /** Reads the key until the cluster serves it, and continues on the callback executor. */
   private void read(Consumer<GetResult> then) {
-    var unused =
+    var _ =
         Retry.untilAnswered(client, () -> client.kv().get(name), failure -> isClosed)
             .whenCompleteAsync(
                 (result, failure) -> {

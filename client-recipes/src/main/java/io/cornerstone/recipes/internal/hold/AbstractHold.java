@@ -23,7 +23,7 @@ public abstract class AbstractHold implements Hold {
   public CompletableFuture<LossCause> lost() {
     CompletableFuture<LossCause> lost = new ParkingFuture<>();
     Registration listener = onLost(lost::complete);
-    var unused = lost.whenComplete((cause, failure) -> listener.close());
+    var _ = lost.whenComplete((cause, failure) -> listener.close());
     return lost;
   }
 

@@ -224,9 +224,9 @@ public final class HeldWork {
     watchdog.future = running;
     Executor canceller =
         running instanceof QuickToCancel ? Runnable::run : watchdog.environment.stoppingCallbacks();
-    var unusedStop = stopped.thenRunAsync(() -> running.cancel(true), canceller);
-    var unusedCancel = result.whenComplete((value, failure) -> running.cancel(true));
-    var unusedEnd =
+    var _ = stopped.thenRunAsync(() -> running.cancel(true), canceller);
+    var _ = result.whenComplete((value, failure) -> running.cancel(true));
+    var _ =
         running.whenComplete((value, failure) -> {
           if (!watchdog.end()) {
             result.completeExceptionally(watchdog.lost(failure));
@@ -313,7 +313,7 @@ public final class HeldWork {
                     hold.key(),
                     Durations.text(patience),
                     execution.stack().orElse(null)));
-    var unused = left.thenRun(warning::close);
+    var _ = left.thenRun(warning::close);
   }
 
   /** Completes when a release need not wait for the work any longer. */

@@ -61,7 +61,7 @@ public final class JointHold extends AbstractHold {
   public long fencingToken() {
     long token = keys.get(0).fencingToken();
     // Neither the smallest nor the greatest token would order all holders of each name.
-    if (keys.get(keys.size() - 1).fencingToken() != token) {
+    if (keys.getLast().fencingToken() != token) {
       throw new IllegalStateException(
           "these locks were taken one by one, so each has its own fencing token; use the hold of"
               + " each lock, or take all names in the outermost call");

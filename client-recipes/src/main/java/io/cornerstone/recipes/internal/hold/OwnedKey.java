@@ -214,7 +214,7 @@ public class OwnedKey extends AbstractHold {
   public final Registration onReleaseRequested(Consumer<? super ReleaseRequest> listener) {
     Registration following =
         ReleaseRequests.follow(session.client(), key(), fencingToken, listener);
-    var unused = over().thenRun(following::close);
+    var _ = over().thenRun(following::close);
     return following;
   }
 
@@ -264,7 +264,7 @@ public class OwnedKey extends AbstractHold {
     WaiterFuture<ReleaseOutcome> result = new WaiterFuture<>(environment);
     // The stages of others do not belong on the thread of this caller.
     Executor answers = over.getNumberOfDependents() == 0 ? result::dispatch : environment;
-    var unused =
+    var _ =
         work.stopOthers()
             .thenCompose(hasEnded -> {
               watch.close(); // Until here, it can report a forced release.
@@ -309,7 +309,7 @@ public class OwnedKey extends AbstractHold {
             meter.ended(lossDuringRelease());
             over.complete(null);
           });
-      var unused = over.thenRun(sessionEnd::close);
+      var _ = over.thenRun(sessionEnd::close);
       RefusedDeletion.repeat(session, key(), () -> stopAndDelete(null));
     }
     release.outcome().completeExceptionally(refusal);
@@ -345,7 +345,7 @@ public class OwnedKey extends AbstractHold {
 
   /** Acknowledges a forced release. The key goes last, when the work has stopped. */
   private void giveWay() {
-    var unused =
+    var _ =
         stopAndDelete(null)
             .exceptionally(refusal -> {
               LOG.warn("a forced release cannot be acknowledged: {}", key(), refusal);

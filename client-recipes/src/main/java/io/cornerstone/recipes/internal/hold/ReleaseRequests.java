@@ -134,7 +134,7 @@ public final class ReleaseRequests {
       Session session, Bytes prefix, ReleaseRequest request) {
     Arguments.requirePositive(request.grace(), "grace");
     CompletableFuture<Boolean> released = new ParkingFuture<>();
-    var unused =
+    var _ =
         Retry.untilAnswered(
                 session.client(),
                 () -> Contenders.read(session.client(), prefix, kv -> kv),

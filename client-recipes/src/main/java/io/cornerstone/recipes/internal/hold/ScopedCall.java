@@ -34,8 +34,8 @@ public final class ScopedCall {
     requireNonNull(work, "work");
     CompletableFuture<H> acquired = acquire.get();
     CompletableFuture<T> result = new ParkingFuture<>();
-    var unusedWithdrawal = result.whenComplete((value, failure) -> acquired.cancel(false));
-    var unusedWork =
+    var _ = result.whenComplete((value, failure) -> acquired.cancel(false));
+    var _ =
         acquired.whenComplete((hold, failure) -> {
           if (failure != null) {
             result.completeExceptionally(Failures.unwrap(failure));
@@ -51,7 +51,7 @@ public final class ScopedCall {
   private static <T> CompletableFuture<T> begin(Supplier<? extends CompletionStage<T>> work) {
     End<T> end = new End<>();
     try {
-      var unused =
+      var _ =
           requireNonNull(work.get(), "the work returned no stage")
               .whenComplete((value, failure) -> complete(end, value, failure));
     } catch (Throwable e) {
@@ -62,7 +62,7 @@ public final class ScopedCall {
 
   private static <T> void releaseAfter(
       CompletableFuture<T> work, Hold hold, CompletableFuture<T> result) {
-    var unused =
+    var _ =
         work.whenComplete((value, failure) ->
             release(hold)
                 .whenComplete((done, ofRelease) ->

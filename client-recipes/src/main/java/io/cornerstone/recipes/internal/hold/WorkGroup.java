@@ -116,7 +116,7 @@ public final class WorkGroup {
     CompletableFuture<Void> late = new ParkingFuture<>();
     Timeouts.complete(client, late, null, patience);
     Registration sessionEnd = session.onEnded(last -> forfeit());
-    var unused = late.runAfterBoth(forfeited, () -> hasEnded.complete(false));
+    var _ = late.runAfterBoth(forfeited, () -> hasEnded.complete(false));
     return hasEnded.whenCompleteAsync(
         (isInTime, never) -> {
           late.cancel(false);

@@ -40,7 +40,7 @@ public class WritableKey extends OwnedKey {
   protected final CompletableFuture<Void> write(Bytes value) {
     CompletableFuture<Void> written = new ParkingFuture<>();
     CompletableFuture<Void> ended = new ParkingFuture<>();
-    var unused =
+    var _ =
         requireNonNull(lastWrite.getAndSet(ended))
             .thenCompose(done -> send(value))
             .whenCompleteAsync(

@@ -49,7 +49,7 @@ public final class Meters {
       @Nullable T whenBlocked) {
     Meters meters = start(client).orElse(null);
     if (meters != null) {
-      var unused =
+      var _ =
           result.whenComplete((value, failure) -> {
             String outcome = outcome(failure, whenBlocked != null && whenBlocked.equals(value));
             subjects.get().forEach(subject -> meters.waitEnded(subject, outcome));

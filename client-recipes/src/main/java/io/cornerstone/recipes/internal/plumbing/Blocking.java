@@ -47,7 +47,7 @@ public final class Blocking {
    */
   @CanIgnoreReturnValue
   public static boolean awaitCluster(CompletableFuture<?> request, Deadline deadline) {
-    try (Registration unused = Execution.beginClusterWait()) {
+    try (Registration _ = Execution.beginClusterWait()) {
       return deadline.awaitUninterruptibly(request);
     }
   }

@@ -39,7 +39,7 @@ public final class FairGate {
     }
     CompletableFuture<Boolean> turn = new ParkingFuture<>();
     waiting.add(turn);
-    var unused = turn.whenComplete((admitted, cancelled) -> remove(turn));
+    var _ = turn.whenComplete((admitted, cancelled) -> remove(turn));
     return turn;
   }
 

@@ -70,7 +70,7 @@ public final class Retry<T> {
   }
 
   private void attempt() {
-    var unused =
+    var _ =
         request
             .get()
             .whenComplete((response, failure) -> {

@@ -78,7 +78,7 @@ public final class SerialExecutor implements Executor {
   /** Runs one of two steps when a future completes. The second gets the unwrapped failure. */
   public <T> void whenDone(
       CompletableFuture<T> future, Consumer<? super T> onResult, Consumer<Throwable> onFailure) {
-    var unused =
+    var _ =
         future.whenComplete((result, failure) ->
             execute(
                 failure == null
@@ -88,12 +88,12 @@ public final class SerialExecutor implements Executor {
 
   /** Runs a step when a future completes in any way. */
   public void whenDone(CompletableFuture<?> future, Runnable step) {
-    var unused = future.whenComplete((result, failure) -> execute(step));
+    var _ = future.whenComplete((result, failure) -> execute(step));
   }
 
   /** Runs a step with the outcome of a {@linkplain Retry#outcome repeated request}. */
   public <T> void whenDone(CompletableFuture<Outcome<T>> request, Consumer<Outcome<T>> step) {
-    var unused = request.thenAccept(outcome -> execute(() -> step.accept(outcome)));
+    var _ = request.thenAccept(outcome -> execute(() -> step.accept(outcome)));
   }
 
   /** Runs a step after a delay. If another step closes the registration, it never runs. */

@@ -66,7 +66,7 @@ public final class Timeouts {
         () -> {
           closeWith(
               result, environment.timer(ATTEMPT.minus(timeout), () -> blocked.complete(null)));
-          var unused = blocked.thenRunAsync(whenLate, environment);
+          var _ = blocked.thenRunAsync(whenLate, environment);
         });
   }
 
@@ -100,6 +100,6 @@ public final class Timeouts {
   }
 
   private static void closeWith(CompletableFuture<?> result, Registration timer) {
-    var unused = result.whenComplete((value, failure) -> timer.close());
+    var _ = result.whenComplete((value, failure) -> timer.close());
   }
 }

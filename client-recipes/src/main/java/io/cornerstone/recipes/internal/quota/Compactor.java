@@ -108,7 +108,7 @@ public final class Compactor implements Registration {
   }
 
   private void round() {
-    var unused =
+    var _ =
         ParkingFuture.completedFuture(key)
             .thenCompose(client.kv()::get)
             .thenCompose(this::onRead)

@@ -55,8 +55,7 @@ public final class QuotaCheck {
     long now = environment.nanos();
     long due = dueNanos.get();
     if (now - due >= 0 && dueNanos.compareAndSet(due, now + INTERVAL.toNanos())) {
-      var unused =
-          client.maintenance().status().thenCompose(this::check).exceptionally(this::failed);
+      var _ = client.maintenance().status().thenCompose(this::check).exceptionally(this::failed);
     }
   }
 

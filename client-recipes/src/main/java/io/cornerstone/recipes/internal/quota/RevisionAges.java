@@ -82,7 +82,7 @@ record RevisionAges(List<Sample> samples) {
   RevisionAges withPresent(Duration span) {
     List<Sample> next = new ArrayList<>(samples);
     if (next.size() > 1 && next.get(next.size() - 2).ageMillis() <= span.toMillis() / STEPS) {
-      next.remove(next.size() - 1);
+      next.removeLast();
     }
     next.add(new Sample(THIS_WRITE, 0));
     return new RevisionAges(next);

@@ -77,7 +77,7 @@ public final class SharedStates {
             SharedStates.class,
             () -> {
               SharedStates states = new SharedStates(Environment.of(sessions.client()));
-              Registration unused = sessions.onEnded(states::stopTimers);
+              Registration _ = sessions.onEnded(states::stopTimers);
               return states;
             });
   }
@@ -170,7 +170,7 @@ public final class SharedStates {
       Use<V> use = use();
       try {
         CompletableFuture<R> result = call.apply(use.state());
-        var unused = result.whenComplete((value, failure) -> use.end().close());
+        var _ = result.whenComplete((value, failure) -> use.end().close());
         return result;
       } catch (Throwable e) {
         use.end().close();
@@ -351,7 +351,7 @@ public final class SharedStates {
         remove();
       }
       if (isCloserCalled.compareAndSet(false, true)) {
-        var unused = closer.apply(state).whenComplete((done, failure) -> closed.complete(null));
+        var _ = closer.apply(state).whenComplete((done, failure) -> closed.complete(null));
       }
       return closed.copy();
     }

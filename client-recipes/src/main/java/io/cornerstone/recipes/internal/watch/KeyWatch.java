@@ -62,7 +62,7 @@ public final class KeyWatch implements Registration {
   public void start(Bytes key, long from) {
     Watcher started = client.watch().key(key).listen(new WatchRetry(client, new Events(from)));
     watcher.put(started::close);
-    var unused =
+    var _ =
         started
             .created()
             .thenAccept(revision -> {
@@ -126,7 +126,7 @@ public final class KeyWatch implements Registration {
       return;
     }
     GetOptions keysOnly = GetOptions.DEFAULT.withKeysOnly();
-    var unused =
+    var _ =
         Retry.untilAnswered(
                 client, () -> UrgentReads.of(client).get(key, keysOnly), failure -> isOver.get())
             .whenComplete((read, failure) -> {

@@ -157,7 +157,7 @@ public final class RangeFollower implements Registration {
           }
         };
     RangeFollower follower = start(client, range, waiting);
-    var unused = result.whenComplete((done, failure) -> follower.close());
+    var _ = result.whenComplete((done, failure) -> follower.close());
     return result;
   }
 
@@ -181,7 +181,7 @@ public final class RangeFollower implements Registration {
     events.started = started;
     own.put(started::close);
     // If the watcher is refused, the read names the cause more exactly.
-    var unused = started.created().whenComplete((revision, refused) -> load.start());
+    var _ = started.created().whenComplete((revision, refused) -> load.start());
   }
 
   private static EtcdException asRefusal(Throwable failure) {

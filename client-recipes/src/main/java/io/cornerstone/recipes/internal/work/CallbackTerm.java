@@ -73,7 +73,7 @@ public final class CallbackTerm {
     tasks.expect(ended);
     WorkMeter meter = tasks.startMeter(opening.id());
     // A term never ends by itself. If its second callback has returned, it was told to stop.
-    var unusedCount =
+    var _ =
         ended.thenAccept(
             end -> meter.count(end instanceof WorkEnd.Returned ? WorkEnd.CutOff.STOPPED : end));
     Task.Code open =
@@ -82,7 +82,7 @@ public final class CallbackTerm {
           onBegin.run();
           isOpen = true;
         };
-    var unused =
+    var _ =
         tasks
             .start(opening, hold, open)
             .thenCompose(first -> close(first, onEnd))

@@ -128,7 +128,7 @@ public final class HungHandlers implements Registration {
   private Registration followTimeout(Task task, QueueHold item) {
     Slot delay = new Slot();
     Slot mark = new Slot();
-    var unused =
+    var _ =
         task.timedOut()
             .thenRun(() -> {
               Instant at = JobClock.now(client);
@@ -182,7 +182,7 @@ public final class HungHandlers implements Registration {
     } else if (longRuns.size() < series.concurrency()) {
       checkAfter(LONG_RUN);
     } else {
-      var unused =
+      var _ =
           countWaiting
               .get()
               .whenComplete(

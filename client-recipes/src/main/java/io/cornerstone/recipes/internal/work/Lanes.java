@@ -190,7 +190,7 @@ public final class Lanes<I> {
     handling.task().recordShutdownWith(handling.item()::uncount);
     Supplier<WorkEnd> run =
         () -> {
-          try (Registration unused = WorkContext.current().with(series).enter()) {
+          try (Registration _ = WorkContext.current().with(series).enter()) {
             return handling.task().runUnder(handling.item(), code);
           }
         };

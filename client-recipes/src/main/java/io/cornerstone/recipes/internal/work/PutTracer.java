@@ -23,7 +23,7 @@ public final class PutTracer {
 
   /** Attaches a tracer. This call must come before the first queue is opened on these sessions. */
   public static void attach(SessionKeeper sessions, WorkInterceptor interceptor) {
-    var unused =
+    var _ =
         SessionAccess.get().attachment(sessions, PutTracer.class, () -> new PutTracer(interceptor));
   }
 
@@ -40,7 +40,7 @@ public final class PutTracer {
    */
   public Optional<TraceParent> onPut(String queue, CompletableFuture<?> put) {
     CompletableFuture<Void> ended = new ParkingFuture<>();
-    var unused =
+    var _ =
         put.whenComplete((id, failure) -> {
           if (failure == null) {
             ended.complete(null);

@@ -91,7 +91,7 @@ public final class RunningWork {
    */
   public void expect(CompletableFuture<?> end) {
     expected.add(end);
-    var unused = end.whenComplete((done, failure) -> expected.remove(end));
+    var _ = end.whenComplete((done, failure) -> expected.remove(end));
   }
 
   /**
@@ -100,7 +100,7 @@ public final class RunningWork {
    */
   public void beginWithoutThread(String title, CompletableFuture<?> end) {
     withoutThread.put(end, title);
-    var unused = end.whenComplete((done, failure) -> withoutThread.remove(end));
+    var _ = end.whenComplete((done, failure) -> withoutThread.remove(end));
     expect(end);
   }
 

@@ -60,7 +60,7 @@ final class StuckMark implements Registration {
         send(session, Op.put(key, value, PutOptions.DEFAULT.withLease(session.leaseId())));
     deleteAfterWrite =
         () -> {
-          var unused = written.handle((answer, refusal) -> send(session, Op.delete(key)));
+          var _ = written.handle((answer, refusal) -> send(session, Op.delete(key)));
         };
   }
 

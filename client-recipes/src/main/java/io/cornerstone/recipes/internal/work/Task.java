@@ -237,7 +237,7 @@ public final class Task {
       Registration timer = warnIfStuck(call, "the call of onRevoked");
       try (visit;
           timer) {
-        var unused = call.run();
+        var _ = call.run();
       }
       return call.end(null);
     });
@@ -300,7 +300,7 @@ public final class Task {
     Call call = new Call(code);
     try (Slot timer = new Slot()) {
       Execution.onStop(() -> timer.put(warnIfStuck(call, "its interrupt")));
-      var unused = call.run();
+      var _ = call.run();
       return call;
     }
   }

@@ -81,7 +81,7 @@ public final class WorkerSeries {
     }
     CompletableFuture<Void> permit = new ParkingFuture<>();
     waiting.add(permit);
-    var unused = permit.whenComplete((granted, cancelled) -> forget(permit));
+    var _ = permit.whenComplete((granted, cancelled) -> forget(permit));
     return permit;
   }
 

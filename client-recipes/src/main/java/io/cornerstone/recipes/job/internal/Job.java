@@ -223,7 +223,7 @@ final class Job {
     if (undeclared != null && state != State.BUSY) {
       alarm.close();
       delay.close();
-      var unused = undeclared.thenRunAsync(() -> stopped.complete(null), client.callbackExecutor());
+      var _ = undeclared.thenRunAsync(() -> stopped.complete(null), client.callbackExecutor());
       return;
     }
     if (state == State.BUSY || state == State.QUEUED) {

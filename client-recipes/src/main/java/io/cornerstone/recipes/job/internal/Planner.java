@@ -108,7 +108,7 @@ record Planner(Schedule schedule, JobOptions options, String instance) {
     // the last one in the line that records the missed times.
     int runs = Math.max(1, options.catchUp());
     List<Instant> times = latestTimes(next.get(), now, runs + 1);
-    Instant latest = times.get(times.size() - 1);
+    Instant latest = times.getLast();
     if (options.catchUp() == 0 && latest.isBefore(situation.availability().since())) {
       return new Write(
           miss(job, next.get(), latest, situation).moveTo(after(latest, job, situation)), false);

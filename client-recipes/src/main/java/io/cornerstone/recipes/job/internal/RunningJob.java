@@ -138,8 +138,8 @@ final class RunningJob implements JobRun {
   void start(Work work) {
     steps.execute(this::watchForOverrun);
     steps.whenDone(hold.lost(), this::onHoldLost);
-    var unusedTimeout = task.timedOut().thenAccept(this::onTimeout);
-    var unusedEnd = tasks.start(task, hold, () -> work.run(this)).thenAccept(this::onEnded);
+    var _ = task.timedOut().thenAccept(this::onTimeout);
+    var _ = tasks.start(task, hold, () -> work.run(this)).thenAccept(this::onEnded);
   }
 
   /** Leaves the attempt to another instance, or to a later session. It does not count. */
@@ -419,7 +419,7 @@ final class RunningJob implements JobRun {
   /** Deletes the hold as an operator would. A release would wait for the work once more. */
   private void giveUp() {
     JobStore store = new JobStore(client, keys);
-    var unused =
+    var _ =
         Retry.untilAnswered(
             client,
             () -> store.giveUp(claim.state().lines(), hold.key(), hold),
@@ -439,7 +439,7 @@ final class RunningJob implements JobRun {
   private void release(CompletableFuture<?> lastWrite) {
     enter(Phase.RELEASING);
     // On the thread of the work, the release would let that work run on without its hold.
-    var unused =
+    var _ =
         lastWrite.whenCompleteAsync((done, failure) -> releaseHold(), client.callbackExecutor());
   }
 

@@ -151,7 +151,7 @@ public final class Scheduler {
           shared.runs().stream()
               .map(RunningJob::recordShutdown)
               .toArray(CompletableFuture<?>[]::new);
-      var unused = ParkingFuture.allOf(writes).thenRun(() -> recorded.complete(null));
+      var _ = ParkingFuture.allOf(writes).thenRun(() -> recorded.complete(null));
     });
     return recorded;
   }
@@ -215,8 +215,8 @@ public final class Scheduler {
             context.lifecycle().whenClosing(() -> steps.execute(declarations::removeAll)),
             shared.alarms(),
             ticks);
-    var unusedSessions = context.sessions().onSession(session -> steps.execute(this::declareAgain));
-    var unusedEnd = context.sessions().onEnded(() -> parts.forEach(Registration::close));
+    var _ = context.sessions().onSession(session -> steps.execute(this::declareAgain));
+    var _ = context.sessions().onEnded(() -> parts.forEach(Registration::close));
     tick();
   }
 

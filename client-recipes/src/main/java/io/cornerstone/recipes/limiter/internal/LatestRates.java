@@ -42,6 +42,6 @@ public final class LatestRates {
     return SessionAccess.get()
         .attachment(sessions, LatestRates.class, LatestRates::new)
         .byName
-        .computeIfAbsent(name, unused -> new Entry(first));
+        .computeIfAbsent(name, _ -> new Entry(first));
   }
 }

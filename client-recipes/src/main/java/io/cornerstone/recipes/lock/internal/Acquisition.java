@@ -112,7 +112,7 @@ public final class Acquisition {
   private void forgetAfter(CompletableFuture<ReleaseOutcome> release) {
     Lifecycle.Part own = part;
     if (own != null) {
-      var unused = release.whenComplete((outcome, failure) -> own.forget());
+      var _ = release.whenComplete((outcome, failure) -> own.forget());
     }
   }
 

@@ -196,7 +196,7 @@ public final class AsyncEntry {
 
   /** Runs an action when the work is stopped because its hold is lost or about to be. */
   public void whenUnsafe(Runnable action) {
-    var unused = unsafe.thenRun(action);
+    var _ = unsafe.thenRun(action);
   }
 
   /** The hold itself, which a thread may release while it is lent to it. */

@@ -54,7 +54,7 @@ final class AsyncWait {
         context
             .lifecycle()
             .onRefusal(isOfWork, () -> result.completeExceptionally(Lifecycle.closed()));
-    var unused = result.whenComplete((entry, failure) -> closing.close());
+    var _ = result.whenComplete((entry, failure) -> closing.close());
     context.waits().failInOutage(result);
     limit(result, deadline.withAttempt());
     if (gate.isEmpty()) {
@@ -112,7 +112,7 @@ final class AsyncWait {
             });
     Registration ending =
         context.sessions().onEnded(() -> opened.completeExceptionally(Lifecycle.closed()));
-    var unused =
+    var _ =
         opened.whenComplete((session, failure) -> {
           listening.close();
           ending.close();
@@ -143,13 +143,13 @@ final class AsyncWait {
 
   private void deliver(AsyncEntry entry) {
     if (!result.complete(Optional.of(entry))) {
-      var unused = entry.leave(null);
+      var _ = entry.leave(null);
     }
   }
 
   private <V> void then(CompletableFuture<V> step, Consumer<V> next) {
-    var unusedCancel = result.whenComplete((entry, failure) -> step.cancel(true));
-    var unusedNext =
+    var _ = result.whenComplete((entry, failure) -> step.cancel(true));
+    var _ =
         step.whenComplete((value, failure) -> {
           if (failure == null) {
             attempt(() -> next.accept(value));

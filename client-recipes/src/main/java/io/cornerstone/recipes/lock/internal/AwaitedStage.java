@@ -29,7 +29,7 @@ public final class AwaitedStage {
    */
   public static void await(Client client, CompletionStage<?> stage) throws InterruptedException {
     CompletableFuture<?> work = futureOf(stage);
-    try (Registration unused = cancelWithoutCarrier(Environment.of(client), work)) {
+    try (Registration _ = cancelWithoutCarrier(Environment.of(client), work)) {
       awaitOrCancel(client, work);
     }
   }
@@ -45,7 +45,7 @@ public final class AwaitedStage {
     CompletableFuture<Void> unsafe = HeldWork.endOfWatchOnThisThread();
     Executor threads = environment.threads("cornerstone-stop");
     return Execution.onStop(() -> {
-      var unused = unsafe.thenRunAsync(() -> work.cancel(true), threads);
+      var _ = unsafe.thenRunAsync(() -> work.cancel(true), threads);
     });
   }
 
@@ -55,8 +55,8 @@ public final class AwaitedStage {
       Deadline.never(client).await(work);
     } catch (InterruptedException interrupt) {
       CompletableFuture<Void> wake = new ParkingFuture<>();
-      var unusedWork = work.whenComplete((value, failure) -> wake.complete(null));
-      var unusedHold = HeldWork.endOfWatchOnThisThread().thenRun(() -> wake.complete(null));
+      var _ = work.whenComplete((value, failure) -> wake.complete(null));
+      var _ = HeldWork.endOfWatchOnThisThread().thenRun(() -> wake.complete(null));
       Deadline.never(client).awaitUninterruptibly(wake);
       if (work.cancel(true)) {
         throw interrupt;

@@ -37,7 +37,7 @@ public final class DetachedHold {
     this.tracker = tracker;
     boolean isOfWork = context.work().includesCaller();
     context.work().beginWithoutThread(title + " from acquire", workEnded);
-    var unusedLink = ended.thenRun(() -> workEnded.complete(null));
+    var _ = ended.thenRun(() -> workEnded.complete(null));
     Lifecycle.Part part;
     try {
       // Closing waits for the hold in its last phase, where no later step needs any time.
@@ -49,7 +49,7 @@ public final class DetachedHold {
     }
     // A loss ends the wait too, because the user might never close a lost hold.
     Registration loss = hold.onLost(cause -> ended.complete(null));
-    var unused =
+    var _ =
         ended.thenRun(() -> {
           loss.close();
           claim.close();
@@ -58,7 +58,7 @@ public final class DetachedHold {
   }
 
   void whenEnded(Runnable action) {
-    var unused = workEnded.thenRun(action);
+    var _ = workEnded.thenRun(action);
   }
 
   public Hold hold() {

@@ -44,7 +44,7 @@ public final class MicrometerInterceptor implements WorkInterceptor {
     }
     Observation observation = start(work);
     Throwable thrown = null;
-    try (Observation.Scope unused = observation.openScope()) {
+    try (Observation.Scope _ = observation.openScope()) {
       work.proceed();
     } catch (Throwable e) {
       thrown = e;
@@ -110,7 +110,7 @@ public final class MicrometerInterceptor implements WorkInterceptor {
             .contextualName(WorkSpans.nameOfPut(queue));
     WorkSpans.messaging("send", queue).forEach(observation::highCardinalityKeyValue);
     observation.start();
-    var unused = ended.whenComplete((done, failure) -> stop(observation, failure));
+    var _ = ended.whenComplete((done, failure) -> stop(observation, failure));
     return headers.span().map(TraceParent::toString);
   }
 }

@@ -52,7 +52,7 @@ public final class OpenTelemetryInterceptor implements WorkInterceptor {
     }
     Span span = start(work, parent);
     Throwable thrown = null;
-    try (Scope unused = parent.with(span).makeCurrent()) {
+    try (Scope _ = parent.with(span).makeCurrent()) {
       work.proceed();
     } catch (Throwable e) {
       thrown = e;
@@ -63,7 +63,7 @@ public final class OpenTelemetryInterceptor implements WorkInterceptor {
   }
 
   private void runLasting(Invocation work, Context parent) throws Exception {
-    try (Scope unused = parent.makeCurrent()) {
+    try (Scope _ = parent.makeCurrent()) {
       work.proceed();
     } catch (Throwable e) {
       if (!work.isCutOff()) {
@@ -117,7 +117,7 @@ public final class OpenTelemetryInterceptor implements WorkInterceptor {
         tracer.spanBuilder(WorkSpans.nameOfPut(queue)).setSpanKind(SpanKind.PRODUCER);
     WorkSpans.messaging("send", queue).forEach(builder::setAttribute);
     Span span = builder.startSpan();
-    var unused = ended.whenComplete((done, failure) -> end(span, failure));
+    var _ = ended.whenComplete((done, failure) -> end(span, failure));
     return Optional.of(span.getSpanContext())
         .filter(SpanContext::isValid)
         .map(put -> new TraceParent(put.getTraceId(), put.getSpanId(), put.getTraceFlags().asHex()))

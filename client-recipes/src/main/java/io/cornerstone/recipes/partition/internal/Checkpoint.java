@@ -120,7 +120,7 @@ public final class Checkpoint {
   public void save(OwnedPartition hold, Bytes value) {
     LastingData.of(client).noteUse("the checkpoints of", store.name());
     requireSmall(value);
-    boolean unused = Blocking.getUninterruptibly(client, writers.enter());
+    boolean _ = Blocking.getUninterruptibly(client, writers.enter());
     try {
       write(hold, value);
     } finally {

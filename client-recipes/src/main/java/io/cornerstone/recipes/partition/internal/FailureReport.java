@@ -90,7 +90,7 @@ final class FailureReport {
     timer.close();
     if (!isWriting && !PartitionFailures.NONE.equals(stored) && !session.state().isFinal()) {
       stored = PartitionFailures.NONE;
-      var unused = client.kv().delete(key);
+      var _ = client.kv().delete(key);
     }
   }
 

@@ -114,7 +114,7 @@ public final class InOrderConsumer<T> {
 
   private void settle(Delivery<T> item, HungHandlers hung) throws InterruptedException {
     Optional<Throwable> finalFailure;
-    try (Registration unusedRun = ((QueueHold) item).beginRun()) {
+    try (Registration _ = ((QueueHold) item).beginRun()) {
       finalFailure = item.call(() -> handle(item, hung));
     } catch (Exception stopped) {
       Blocking.awaitEnd(context.client(), ((QueueHold) item).undo());
@@ -125,8 +125,7 @@ public final class InOrderConsumer<T> {
       throw Blocking.unchecked(stopped);
     }
     CompletableFuture<Void> settled = finalFailure.map(item::fail).orElseGet(item::ack);
-    var unused =
-        settled.exceptionallyCompose(refusal -> ((QueueHold) item).undo().thenRun(() -> {}));
+    var _ = settled.exceptionallyCompose(refusal -> ((QueueHold) item).undo().thenRun(() -> {}));
     Blocking.awaitEnd(context.client(), settled); // An interrupt must not cause a repetition.
     context.get(settled.copy());
   }
@@ -172,7 +171,7 @@ public final class InOrderConsumer<T> {
     Deadline end = Deadline.after(pause.plus(JobClock.ahead(client)), client);
     while (true) {
       CompletableFuture<Void> moved = new ParkingFuture<>();
-      try (Registration unused = JobClock.onMoved(() -> moved.complete(null))) {
+      try (Registration _ = JobClock.onMoved(() -> moved.complete(null))) {
         Duration left = end.left().minus(JobClock.ahead(client));
         if (left.isNegative() || !Deadline.after(left, client).await(moved)) {
           return;
@@ -202,7 +201,7 @@ public final class InOrderConsumer<T> {
             .task(WorkId.ofItem(name, item.itemId(), attempt), options.timeout(), attempts);
     task.recordShutdownWith(((QueueHold) item)::uncount);
     WorkEnd end;
-    try (Registration unused = hung.follow(task, (QueueHold) item, late -> false)) {
+    try (Registration _ = hung.follow(task, (QueueHold) item, late -> false)) {
       end = task.runHere(() -> handler.handle(item.payload()));
     }
     if (end instanceof WorkEnd.CutOff cutOff) {

@@ -149,7 +149,7 @@ public final class OwnedPartition extends AbstractHold {
    */
   private void stopWork() {
     environment.execute(() -> {
-      var unused =
+      var _ =
           work.stopOthers(store.patience())
               .whenComplete((hasEnded, failure) -> stopped.complete(null));
     });

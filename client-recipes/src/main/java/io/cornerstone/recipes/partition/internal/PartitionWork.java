@@ -102,7 +102,7 @@ public final class PartitionWork {
     Runs runs =
         new Runs(
             partition, before != null ? before : new Backoff(environment, PAUSE_FIRST, PAUSE_MAX));
-    var unused =
+    var _ =
         partition
             .stopped()
             .thenRun(() -> {
@@ -141,7 +141,7 @@ public final class PartitionWork {
       }
       long startNanos = environment.nanos();
       attempts++;
-      var unused =
+      var _ =
           run.apply(this)
               .thenAccept(end -> {
                 boolean hasFailed = end instanceof WorkEnd.Failed;

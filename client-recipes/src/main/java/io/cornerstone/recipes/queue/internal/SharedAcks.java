@@ -59,7 +59,7 @@ public final class SharedAcks {
       return;
     }
     Client client = batch.get(0).session().client();
-    var unused =
+    var _ =
         client
             .txn()
             .then(batch.stream().map(Part::txn).toList())
@@ -81,7 +81,7 @@ public final class SharedAcks {
   }
 
   private static void sendAlone(Part part, Throwable ofBatch) {
-    var unused =
+    var _ =
         EndingTxn.commit(part.session(), part.txn())
             .thenApply(own -> ofBatch instanceof IndeterminateException e ? own.after(e) : own)
             .thenAccept(part.outcome()::complete);

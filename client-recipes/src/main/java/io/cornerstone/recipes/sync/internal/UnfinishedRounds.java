@@ -37,7 +37,7 @@ public final class UnfinishedRounds {
     marks.merge(name, markedAt, Math::max);
     CompletableFuture<Void> gone = Stragglers.ofEarlierRound(context.client(), name, markedAt);
     Registration closing = context.lifecycle().cancelOnClose(gone);
-    var unused =
+    var _ =
         gone.whenComplete((done, failure) -> {
           closing.close();
           if (failure == null) {

@@ -76,7 +76,7 @@ public record TimerStore(Client client, TimerKeys keys) {
                 state -> state.set(schedule, payload, JobClock.now(client)),
                 last)
             .run();
-    var unused = result.thenAccept(before -> warnOfSurprise(key, before, schedule));
+    var _ = result.thenAccept(before -> warnOfSurprise(key, before, schedule));
     return result;
   }
 
@@ -195,7 +195,7 @@ public record TimerStore(Client client, TimerKeys keys) {
   private static CompletableFuture<Boolean> report(
       CompletableFuture<TimerState> update, Function<TimerState, Boolean> ofStateBefore) {
     CompletableFuture<Boolean> result = update.thenApply(ofStateBefore);
-    var unused = result.whenComplete((done, failure) -> update.cancel(false));
+    var _ = result.whenComplete((done, failure) -> update.cancel(false));
     return result;
   }
 
@@ -315,10 +315,7 @@ public record TimerStore(Client client, TimerKeys keys) {
                   .apply(found.kvs())
                   .thenAccept(states -> states.forEach(this::add))
                   .thenCompose(added ->
-                      after(
-                          found.more()
-                              ? found.kvs().get(found.kvs().size() - 1).key()
-                              : range.rangeEnd())));
+                      after(found.more() ? found.kvs().getLast().key() : range.rangeEnd())));
     }
 
     private void add(KeyValue stored) {

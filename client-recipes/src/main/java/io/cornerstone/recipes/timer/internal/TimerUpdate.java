@@ -129,7 +129,7 @@ final class TimerUpdate {
     if (result.isDone()) {
       return;
     }
-    var unused =
+    var _ =
         Retry.outcome(client, txn::commit, failure -> result.isDone() || deadline.leftNanos() == 0)
             .thenAccept(outcome -> ended(outcome, next))
             .whenComplete((done, thrown) -> {

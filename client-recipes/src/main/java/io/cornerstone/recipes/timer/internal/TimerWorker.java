@@ -181,7 +181,7 @@ public final class TimerWorker {
         return timer.settle(state -> again(claimed, state, item().countBefore()));
       }
       try {
-        var unused = ScheduleText.parse(claimed.schedule());
+        var _ = ScheduleText.parse(claimed.schedule());
       } catch (IllegalArgumentException unknown) {
         return timer.settle(state -> {
           throw unknown;

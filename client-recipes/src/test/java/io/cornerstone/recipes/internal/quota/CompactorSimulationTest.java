@@ -104,7 +104,7 @@ class CompactorSimulationTest {
   void oneOfThreeInstancesCompactsAndAnIdleStoreComesToRest() {
     run(store -> {
       for (int i = 0; i < 3; i++) {
-        var unused = Coordinator.of(store.tap.client(), OPTIONS);
+        var _ = Coordinator.of(store.tap.client(), OPTIONS);
       }
       store.checkKeepsTheSpanAndNoMore();
       long revision = store.revision();
@@ -118,7 +118,7 @@ class CompactorSimulationTest {
   @Test
   void itIsOffByDefaultAndEndsWithTheCoordinator() {
     run(store -> {
-      var unused = Coordinator.of(store.tap.client());
+      var _ = Coordinator.of(store.tap.client());
       Coordinator.of(store.tap.client(), OPTIONS).close();
       long old = store.write();
       store.world.advance(SPAN.multipliedBy(3));
@@ -130,9 +130,9 @@ class CompactorSimulationTest {
   void aJumpOfTheClockChangesNothing() {
     run(store -> {
       SimulatedProcess process = store.world.process("app");
-      var unused = Coordinator.of(process.connect(store.cluster), OPTIONS);
+      var _ = Coordinator.of(process.connect(store.cluster), OPTIONS);
       for (int days : new int[] {1, -2}) {
-        var unusedToo =
+        var _ =
             process
                 .executor()
                 .schedule(() -> process.jumpClock(Duration.ofDays(days)), 7, TimeUnit.SECONDS);
@@ -146,7 +146,7 @@ class CompactorSimulationTest {
     run(store -> {
       long old = store.write();
       for (int i = 0; i < 5; i++) {
-        try (Coordinator unused = Coordinator.of(store.tap.client(), OPTIONS)) {
+        try (Coordinator _ = Coordinator.of(store.tap.client(), OPTIONS)) {
           store.world.advance(SPAN.dividedBy(3));
         }
       }
@@ -157,7 +157,7 @@ class CompactorSimulationTest {
   @Test
   void anotherCompactorLeavesNothingToDo() {
     run(store -> {
-      var unused = Coordinator.of(store.tap.client(), OPTIONS);
+      var _ = Coordinator.of(store.tap.client(), OPTIONS);
       for (int i = 0; i < 30; i++) {
         store.world.await(store.client.kv().compact(store.write()));
         store.world.advance(ROUND);
@@ -179,7 +179,7 @@ class CompactorSimulationTest {
             "compact", new EtcdException(StatusCode.PERMISSION_DENIED, null, "refused"));
       }
       store.tap.loseNextAnswer("compact", lost);
-      var unused = Coordinator.of(store.tap.client(), OPTIONS);
+      var _ = Coordinator.of(store.tap.client(), OPTIONS);
       long old = store.write();
       store.world.advance(SPAN.multipliedBy(3));
       assertThat(store.has(old)).isFalse();
@@ -195,7 +195,7 @@ class CompactorSimulationTest {
         store.tap.failNext(
             "commit", new EtcdException(StatusCode.RESOURCE_EXHAUSTED, EtcdError.NO_SPACE, "full"));
       }
-      var unused = Coordinator.of(store.tap.client(), OPTIONS);
+      var _ = Coordinator.of(store.tap.client(), OPTIONS);
       store.checkKeepsTheSpanAndNoMore();
       assertThat(log.lines("WARN")).singleElement().asString().contains("defrag", "disarm");
     });
@@ -207,7 +207,7 @@ class CompactorSimulationTest {
       long old = store.write();
       String head = "version=1\ncluster=" + store.clusterId() + "\n";
       long stored = store.putAges(head + "ages=%d:19000 0:0\n\n".formatted(old + 1));
-      var unused = Coordinator.of(store.tap.client(), OPTIONS);
+      var _ = Coordinator.of(store.tap.client(), OPTIONS);
       store.world.advance(ROUND.plusSeconds(1));
       assertThat(store.has(old)).isFalse();
       assertThat(store.world.await(store.client.kv().get(KEY)).kvs().get(0).value().utf8())
@@ -220,7 +220,7 @@ class CompactorSimulationTest {
     String text = Resources.toString(getClass().getResource("ages-v1.txt"), UTF_8);
     run(store -> {
       for (int i = 0; i < 20; i++) { // The key must be newer than its samples.
-        var unused = store.putAges(text);
+        var _ = store.putAges(text);
       }
       KeyValue stored = store.world.await(store.client.kv().get(KEY)).kvs().get(0);
       assertThat(RevisionAges.decode(stored, 8_542_449_417_274_739_665L).samples())
@@ -237,7 +237,7 @@ class CompactorSimulationTest {
       store.putAges(
           "version=1\ncluster=%d\nages=%d:19000\n\n"
               .formatted(store.clusterId() + idDifference, old + revisionsAhead));
-      var unused = Coordinator.of(store.tap.client(), OPTIONS);
+      var _ = Coordinator.of(store.tap.client(), OPTIONS);
       store.write();
       store.write();
       store.world.advance(SPAN.dividedBy(2));

@@ -81,7 +81,7 @@ final class KvReplay {
       return;
     }
     List<KeyValue> kvs = found.kvs();
-    Bytes last = found.more() && !kvs.isEmpty() ? kvs.get(kvs.size() - 1).key() : null;
+    Bytes last = found.more() && !kvs.isEmpty() ? kvs.getLast().key() : null;
     show(get.range(), last, kvs);
   }
 

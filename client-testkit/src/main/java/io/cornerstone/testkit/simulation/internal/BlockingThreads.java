@@ -111,8 +111,8 @@ public final class BlockingThreads {
     if (!hasEnded || ++task.unwindings > UNWINDINGS_MAX) {
       final CompletableFuture<Void> wakeUp = new ParkingFuture<>();
       task.wakeUp = wakeUp;
-      var unused = wakeUp.thenRun(() -> process.execute(() -> resume(thread, task)));
-      var unusedToo = future.whenComplete((result, failure) -> wakeUp.complete(null));
+      var _ = wakeUp.thenRun(() -> process.execute(() -> resume(thread, task)));
+      var _ = future.whenComplete((result, failure) -> wakeUp.complete(null));
       final Runnable cancelTimer = process.schedule(timeoutNanos, () -> wakeUp.complete(null));
       scenarioTurn.release();
       task.turn.acquireUninterruptibly();

@@ -47,7 +47,7 @@ final class Connection {
 
   void connect(ClientConfig config) {
     up.send(this::accept);
-    final Runnable unused =
+    final Runnable _ =
         client.schedule(
             config.connectTimeout().toNanos(),
             () -> {
@@ -71,7 +71,7 @@ final class Connection {
   }
 
   private void pingLater(ClientConfig config) {
-    final Runnable unused =
+    final Runnable _ =
         client.schedule(
             config.pingInterval().toNanos(),
             () -> {
@@ -89,11 +89,11 @@ final class Connection {
     final long number = ++pingsSent;
     toServer(() -> toClient(() -> pingsAnswered = number));
     // After a pause of the process, an answer that has arrived meanwhile counts.
-    final Runnable unused =
+    final Runnable _ =
         client.schedule(
             timeoutNanos,
             () -> {
-              final Runnable unusedToo =
+              final Runnable _ =
                   client.schedule(
                       SimEvents.MILLI,
                       () -> {

@@ -130,7 +130,7 @@ public final class TlsSetup {
               final TlsSettings settings = settings(kind, tls, hosts(urls, advertised));
               final Source<PrivateKeyEntry> clientKey = source(tls.clientIdentity());
               if (clientKey != null) {
-                var unused = clientKey.reader().read(); // As in etcd, it must be usable.
+                var _ = clientKey.reader().read(); // As in etcd, it must be usable.
               }
               return new TlsAcceptor(settings, kind, threads(kind));
             }));

@@ -132,7 +132,7 @@ record JoinPlan(
               .formatted(members.size(), cluster.members().size()));
     }
     for (Map.Entry<String, List<URI>> wanted : members.entrySet()) {
-      var unused = find(cluster, wanted.getKey(), wanted.getValue());
+      var _ = find(cluster, wanted.getKey(), wanted.getValue());
     }
   }
 

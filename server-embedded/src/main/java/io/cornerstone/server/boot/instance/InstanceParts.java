@@ -331,7 +331,7 @@ final class InstanceParts {
       final Lent lent = new Lent(bound, setup, network);
       final ServerRun run = ManagedThreads.call(() -> ServerRun.start(config, lent));
       server = run;
-      var unused = run.stopped().whenComplete((done, cause) -> forget(run));
+      var _ = run.stopped().whenComplete((done, cause) -> forget(run));
       run.metrics().observe(setup.metrics());
       if (!isEnding) {
         setup.clients().serveBy(run);

@@ -131,7 +131,7 @@ public final class InstanceRun {
     if (problem.isPresent()) {
       throw new ServerStartException(problem.get());
     }
-    try (NettyLocals unused = NettyLocals.temporary()) {
+    try (NettyLocals _ = NettyLocals.temporary()) {
       final InstancePlan plan = new InstancePlan(join, config, resolver);
       RequiredSettings.check(join, plan);
       final InstanceRun run = new InstanceRun(join, plan, disk);

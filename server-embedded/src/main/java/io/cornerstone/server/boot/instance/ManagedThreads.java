@@ -24,7 +24,7 @@ record ManagedThreads(Scheduler threads) implements Scheduler {
 
   /** As {@link #call}, without a result. */
   static void run(Runnable action) {
-    var unused =
+    var _ =
         call(() -> {
           action.run();
           return true;

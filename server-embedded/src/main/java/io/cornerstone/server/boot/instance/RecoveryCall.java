@@ -77,7 +77,7 @@ public final class RecoveryCall {
                     Duration.ofSeconds((int) fields.getValues(1).getNumberValue()));
             ((ServerCallStreamObserver<ListValue>) answers)
                 .setOnCancelHandler(() -> request.cancel(false));
-            var unused =
+            var _ =
                 request.thenAccept(result -> {
                   answers.onNext(encode(result));
                   answers.onCompleted();

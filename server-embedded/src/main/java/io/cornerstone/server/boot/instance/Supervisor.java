@@ -168,7 +168,7 @@ final class Supervisor {
   private void watch() {
     if (restart == null || (restart.isDone() && !isFinal)) { // A timeout may have lacked heap.
       final CompletableFuture<Void> done = new CompletableFuture<>();
-      var unused = done.exceptionally(late -> hangs());
+      var _ = done.exceptionally(late -> hangs());
       restart = TimerThread.orTimeout(done, restartMax);
     }
   }

@@ -217,7 +217,7 @@ public final class Port {
 
   /** Cancels all calls. For other members, which retry after any failure. */
   public void closeNow() {
-    var unused = shutDown(Server::shutdownNow);
+    var _ = shutDown(Server::shutdownNow);
     awaitEnd();
   }
 

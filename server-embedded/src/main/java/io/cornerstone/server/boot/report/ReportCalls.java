@@ -96,7 +96,7 @@ public final class ReportCalls {
                 .thenApply(ReportCalls::encode);
     final ServerCalls.UnaryMethod<BytesValue, BytesValue> single =
         (wire, answers) -> {
-          var unused =
+          var _ =
               onWire
                   .apply(wire, () -> {})
                   .whenComplete((answer, failure) -> answer(answers, answer, failure));

@@ -54,7 +54,7 @@ final class ReportStream extends ClientCall.Listener<BytesValue> {
       return;
     }
     final Future<?> timer = timers.schedule(this::expire, timeout.toNanos(), TimeUnit.NANOSECONDS);
-    var unused = answer.whenComplete((wire, failure) -> timer.cancel(false));
+    var _ = answer.whenComplete((wire, failure) -> timer.cancel(false));
     call.sendMessage(report);
   }
 

@@ -27,7 +27,7 @@ final class ServedReports implements StreamObserver<BytesValue> {
 
   @Override
   public void onNext(BytesValue report) {
-    var unused =
+    var _ =
         handler
             .apply(report, () -> send(BytesValue.getDefaultInstance()))
             .whenComplete(this::answer);

@@ -78,7 +78,7 @@ public final class EventRoom {
 
   private void schedule(long millis, Runnable task) {
     try {
-      var unused = socket.channel().eventLoop().schedule(task, millis, TimeUnit.MILLISECONDS);
+      var _ = socket.channel().eventLoop().schedule(task, millis, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException e) {
       // The server is stopping.
     }

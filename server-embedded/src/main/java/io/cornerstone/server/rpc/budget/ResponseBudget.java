@@ -139,8 +139,7 @@ public final class ResponseBudget {
 
   /** Counts seconds on the event loop, so that a server pause does not make responses overdue. */
   private void checkLater(Connection connection) {
-    var unused =
-        connection.channel.eventLoop().schedule(() -> check(connection), 1, TimeUnit.SECONDS);
+    var _ = connection.channel.eventLoop().schedule(() -> check(connection), 1, TimeUnit.SECONDS);
   }
 
   private void check(Connection connection) {

@@ -64,7 +64,7 @@ public final class UnaryCall {
       fail(observer, statuses.apply(e));
       return;
     }
-    var unused =
+    var _ =
         future.whenComplete((result, failure) -> {
           R response = responseOrFail(observer, statuses, toResponse, result, failure);
           if (response != null) {

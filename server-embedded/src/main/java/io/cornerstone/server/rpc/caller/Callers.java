@@ -111,7 +111,7 @@ public final class Callers implements ServerInterceptor {
       Context.CancellationListener cancel = ended -> work.cancel(false);
       call.addListener(cancel, Runnable::run);
       // Remove the listener, since a long call starts many operations and must not retain them all.
-      var unused = work.whenComplete((result, failure) -> call.removeListener(cancel));
+      var _ = work.whenComplete((result, failure) -> call.removeListener(cancel));
     }
     return work;
   }
@@ -131,7 +131,7 @@ public final class Callers implements ServerInterceptor {
     DelayedListener<Q> listener =
         new DelayedListener<>(failure -> call.close(Statuses.of(failure), new Metadata()));
     Context context = Context.current();
-    var unused =
+    var _ =
         member
             .read(true, () -> true)
             .whenComplete((done, failure) ->

@@ -122,7 +122,7 @@ public final class AdmissionCheck {
     }
     final CompletableFuture<Outcome> result = proposal.get();
     growingBytes.addAndGet(bytes);
-    var unused = result.whenComplete((outcome, failure) -> growingBytes.addAndGet(-bytes));
+    var _ = result.whenComplete((outcome, failure) -> growingBytes.addAndGet(-bytes));
     return result;
   }
 

@@ -115,7 +115,7 @@ final class Candidacy {
 
   private CompletableFuture<Won> begin(long lease) {
     CompletableFuture<Won> entered = leaseOf(lease).thenCompose(this::enter);
-    var unused = entered.whenComplete((won, failure) -> entered(won, failure));
+    var _ = entered.whenComplete((won, failure) -> entered(won, failure));
     return result.thenApply(this::remembered);
   }
 
@@ -194,7 +194,7 @@ final class Candidacy {
       fail(failure == null ? new NullPointerException("neither result nor failure") : failure);
       return;
     }
-    var unused =
+    var _ =
         result.whenComplete((done, reason) -> {
           turn.execute(this::stopWatching);
           if (reason != null) {
@@ -216,8 +216,7 @@ final class Candidacy {
     }
     CompletableFuture<RangeResult> before =
         kv.range(CallerKv.youngestBefore(CallerKv.prefixOf(name), won.createRevision()));
-    var unused =
-        before.whenComplete((found, failure) -> turn.execute(() -> found(won, found, failure)));
+    var _ = before.whenComplete((found, failure) -> turn.execute(() -> found(won, found, failure)));
   }
 
   private void found(Won won, @Nullable RangeResult found, @Nullable Throwable failure) {
@@ -238,7 +237,7 @@ final class Candidacy {
       result.complete(won.at(revision));
       return;
     }
-    var unused =
+    var _ =
         kv.range(RangeRequest.newBuilder().setKey(won.key()).build())
             .whenComplete((own, failure) -> {
               if (failure != null) {
@@ -286,7 +285,7 @@ final class Candidacy {
             .addSuccess(CallerKv.remove(won.key()))
             .build();
     TxnRequest ifShared = unlessOldest(won, deletion);
-    var unused = kv.detached().txn(reusesKey ? ifShared : deleteUnlessShared(won, ifShared));
+    var _ = kv.detached().txn(reusesKey ? ifShared : deleteUnlessShared(won, ifShared));
   }
 
   private static TxnRequest deleteUnlessShared(Won won, TxnRequest ifShared) {

@@ -86,7 +86,7 @@ final class Observation {
       return;
     }
     CompletableFuture<RangeResult> oldest = kv.range(CallerKv.oldest(prefix));
-    var unused =
+    var _ =
         oldest.whenComplete((found, failure) ->
             turn.execute(() -> {
               if (found != null) {

@@ -58,7 +58,7 @@ abstract class RunningInstances {
     final Client client =
         run.newClient(ClientConfig.DEFAULT.withCallTimeout(Duration.ofSeconds(5)));
     all.add(new Instance(name, run, disk, client));
-    return all.get(all.size() - 1);
+    return all.getLast();
   }
 
   /** Repeats a write until it is acknowledged. */

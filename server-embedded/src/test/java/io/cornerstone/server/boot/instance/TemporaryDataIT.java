@@ -144,7 +144,7 @@ class TemporaryDataIT extends RunningInstances {
           }
         });
 
-    var unused = only.client().kv().put("key", "value");
+    var _ = only.client().kv().put("key", "value");
     get(CompletableFuture.anyOf(isWaiting, only.run().stopped()));
     try (InputStream answer = probes.resolve("/livez").toURL().openStream()) {
       assertThat(answer).hasContent("ok");

@@ -104,13 +104,13 @@ class ReportCallsIT {
 
   @Test
   void theDeadlineOfAHandshakeGrowsAlthoughTheChannelIsReplaced() throws IOException {
-    var unusedCall = ask(Duration.ofMillis(1500)); // The first call sets the connect timeout.
+    var _ = ask(Duration.ofMillis(1500)); // The first call sets the connect timeout.
     for (String millis : List.of("2000 ms", "4000 ms")) {
       final CompletableFuture<Report> patient = ask(DEADLINE);
       assertThatThrownBy(() -> Waits.get(patient, DEADLINE)).hasStackTraceContaining(millis);
     }
 
-    var unusedRelay = threads.submit(this::relayAll);
+    var _ = threads.submit(this::relayAll);
     assertThat(Waits.get(ask(DEADLINE), DEADLINE)).isEqualTo(REPORT);
   }
 
@@ -157,6 +157,6 @@ class ReportCallsIT {
   }
 
   private void relay(Socket from, Socket to) {
-    var unused = threads.submit(() -> from.getInputStream().transferTo(to.getOutputStream()));
+    var _ = threads.submit(() -> from.getInputStream().transferTo(to.getOutputStream()));
   }
 }

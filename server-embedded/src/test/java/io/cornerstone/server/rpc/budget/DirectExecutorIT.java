@@ -74,7 +74,7 @@ class DirectExecutorIT {
     ManagedChannel channel = loops.channel(url, Duration.ofSeconds(30)).build();
     try {
       PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
-      var unused = KVGrpc.newBlockingStub(channel).put(put);
+      var _ = KVGrpc.newBlockingStub(channel).put(put);
     } finally {
       channel.shutdownNow();
       server.shutdownNow();

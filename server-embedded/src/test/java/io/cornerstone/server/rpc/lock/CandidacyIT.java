@@ -76,7 +76,7 @@ class CandidacyIT {
     Waits.until("the key is proposed", () -> at.member.calls.contains("propose TXN"));
     DeleteRangeRequest all =
         DeleteRangeRequest.newBuilder().setKey(bytes("lock/")).setRangeEnd(bytes("lock0")).build();
-    var unused = at.member.propose(CommandKind.DELETE_RANGE, all.toByteString(), Identity.NONE);
+    var _ = at.member.propose(CommandKind.DELETE_RANGE, all.toByteString(), Identity.NONE);
     queued.complete(null);
 
     assertThat(answer.end().getDescription()).isEqualTo(EtcdError.LOCK_SESSION_EXPIRED.message());

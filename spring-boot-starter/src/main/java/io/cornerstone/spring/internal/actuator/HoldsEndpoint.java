@@ -118,7 +118,7 @@ public final class HoldsEndpoint implements Instrumentation {
   @Override
   public void observe(Client client) {
     if (observed.add(client)) {
-      var unused = client.observe(new Observer());
+      var _ = client.observe(new Observer());
     }
   }
 

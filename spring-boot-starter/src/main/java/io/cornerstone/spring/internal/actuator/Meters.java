@@ -27,7 +27,7 @@ final class Meters implements Instrumentation, MeterBinder {
 
   @Override
   public synchronized void observe(Client client) {
-    var unused = client.observe(relay);
+    var _ = client.observe(relay);
     if (!hasClient) {
       hasClient = true;
       bound.forEach(registry -> relay.add(new MicrometerObserver(registry)));

@@ -84,7 +84,7 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle,
   }
 
   boolean isLeader(String election) {
-    var unused = annotated(); // A bean can ask before the start has found the elections.
+    var _ = annotated(); // A bean can ask before the start has found the elections.
     return elections.isLeader(election);
   }
 
@@ -160,7 +160,7 @@ final class AnnotatedWork implements SmartInitializingSingleton, SmartLifecycle,
 
   @Override
   public void stop(Runnable callback) {
-    var unused = closeAll().whenComplete((done, failure) -> callback.run());
+    var _ = closeAll().whenComplete((done, failure) -> callback.run());
   }
 
   /** Side by side: no worker takes new items while another one finishes. */

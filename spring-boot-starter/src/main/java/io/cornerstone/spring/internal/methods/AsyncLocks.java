@@ -114,8 +114,8 @@ final class AsyncLocks {
 
     CompletableFuture<@Nullable Object> start() {
       CompletableFuture<Optional<AsyncEntry>> wait = access.enterAlone(request.timeout());
-      var unusedCancel = result.whenComplete((value, failure) -> wait.cancel(false));
-      var unused =
+      var _ = result.whenComplete((value, failure) -> wait.cancel(false));
+      var _ =
           wait.whenComplete((entry, failure) -> {
             if (failure == null) {
               dispatch(entry.orElseThrow());
@@ -128,7 +128,7 @@ final class AsyncLocks {
 
     private void notAcquired(Throwable failure) {
       if (failure instanceof TimeoutException late) {
-        var unused = describe(late).thenAccept(named -> fail(new LockTimeoutException(named)));
+        var _ = describe(late).thenAccept(named -> fail(new LockTimeoutException(named)));
       } else {
         fail(failure);
       }
@@ -180,14 +180,14 @@ final class AsyncLocks {
       // and neither the shutdown nor the hold timeout does.
       CompletableFuture<?> running = work;
       entry.whenUnsafe(() -> execute(() -> cancel(running)));
-      var unused =
+      var _ =
           running.whenComplete((value, failure) ->
               leave(entry, value, failure == null ? null : Failures.unwrap(failure)));
     }
 
     /** Cancelling runs the stages of the work on this thread. */
     private void cancel(CompletableFuture<?> work) {
-      try (Registration unused = caller.enter()) {
+      try (Registration _ = caller.enter()) {
         work.cancel(true);
       } catch (RuntimeException | Error ofContext) {
         work.completeExceptionally(ofContext);
@@ -195,9 +195,9 @@ final class AsyncLocks {
     }
 
     private CompletableFuture<?> begin(AsyncEntry entry) throws Throwable {
-      var unused = entry.begin(() -> {});
-      try (Registration unusedCaller = caller.enter();
-          Registration unusedLock = entry.lendToThread()) {
+      var _ = entry.begin(() -> {});
+      try (Registration _ = caller.enter();
+          Registration _ = entry.lendToThread()) {
 
         call.run(request.client(), entry.hold(), method);
       }
@@ -209,7 +209,7 @@ final class AsyncLocks {
     }
 
     private void leave(AsyncEntry entry, @Nullable Object value, @Nullable Throwable failure) {
-      var unused =
+      var _ =
           entry
               .leave(null)
               .thenAccept(ofLock -> complete(() -> outcome(value, failure, ofLock.orElse(null))));
@@ -227,7 +227,7 @@ final class AsyncLocks {
 
     private void complete(HeldCall.Body outcome) {
       execute(() -> {
-        try (Registration unused = caller.enter()) {
+        try (Registration _ = caller.enter()) {
           try {
             result.complete(outcome.run());
           } catch (Throwable e) {

@@ -68,11 +68,11 @@ final class BeanCall {
 
   /** As {@link #invoke}, with the application's class loader, and transactions tied to a hold. */
   void invokeUnder(CoordinatedHold hold, Object... arguments) throws Exception {
-    try (Registration unusedLoader = Threads.useLoader(loader);
-        Registration unusedState = isolate()) {
+    try (Registration _ = Threads.useLoader(loader);
+        Registration _ = isolate()) {
       HeldCall call = new HeldCall();
       call.run(hold, () -> invoke(arguments));
-      var unused = call.outcome();
+      var _ = call.outcome();
     } catch (Throwable e) {
       ReflectionUtils.rethrowException(e);
     }

@@ -107,7 +107,7 @@ public final class CallerContext implements Coroutines.Carrier {
      */
     static Coroutines.Carrier capture(Coroutines.Carrier ofSubscriber) {
       Authentication user;
-      try (Registration unused = ofSubscriber.enter()) {
+      try (Registration _ = ofSubscriber.enter()) {
         user = SecurityContextHolder.getContext().getAuthentication();
       }
       clearIfEmpty();

@@ -40,7 +40,7 @@ final class Campaign {
             });
     // One call opens the session, and one campaigns.
     Duration patience = coordinator.client().config().callTimeout().multipliedBy(2);
-    var unused =
+    var _ =
         TimerThread.completeOnTimeout(firstResult, false, patience)
             .thenAccept(isKnown -> {
               observation.close();

@@ -130,7 +130,7 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
   /** Creates the coordinator now, unless a call has done so. */
   void connect() {
-    var unused = coordinator.get();
+    var _ = coordinator.get();
   }
 
   /** The elections of all methods that were prepared or called. */
@@ -140,7 +140,7 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
   /** Checks a method, and notes its election. */
   void prepare(Method method, Class<?> targetClass) {
-    var unused = guardsOf(method, targetClass);
+    var _ = guardsOf(method, targetClass);
   }
 
   private Guards guardsOf(Method method, Class<?> targetClass) {
@@ -154,7 +154,7 @@ final class GuardAdvisor extends StaticMethodMatcherPointcutAdvisor {
     LeaderOnly leader = AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
     boolean hasReactiveTransactions = false;
     if (SuspendMethods.isSuspend(method)) {
-      var unused = SuspendMethods.coroutines(method);
+      var _ = SuspendMethods.coroutines(method);
       if (HAS_TRANSACTIONS) {
         Transactions.requireReactive(method, targetClass, beans);
         hasReactiveTransactions = Transactions.hasReactiveManager(beans);

@@ -145,7 +145,7 @@ public final class HeldCall {
 
   /** Runs the method with the hold in reach, and records what it returns or throws. */
   void run(Hold hold, Body body) {
-    try (Registration unused = begin(hold, innermost()).enter()) {
+    try (Registration _ = begin(hold, innermost()).enter()) {
       result = body.run();
     } catch (Throwable e) {
       failure = e;

@@ -76,9 +76,9 @@ final class LeaderGate {
     }
     HeldCall call = new HeldCall(List.of(election));
 
-    try (Registration unused = admitted.activity.enter()) {
+    try (Registration _ = admitted.activity.enter()) {
       admitted.hold.call(() -> {
-        var unusedRun = admitted.activity.beginRun();
+        var _ = admitted.activity.beginRun();
         call.run(
             client,
             admitted.hold,
@@ -184,7 +184,7 @@ final class LeaderGate {
     try {
       isDraining = true;
       while (!calls.isEmpty() && end - nanos.getAsLong() > 0) {
-        var unused = callEnded.awaitNanos(end - nanos.getAsLong());
+        var _ = callEnded.awaitNanos(end - nanos.getAsLong());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

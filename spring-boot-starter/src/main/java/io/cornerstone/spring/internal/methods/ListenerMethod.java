@@ -169,7 +169,7 @@ final class ListenerMethod implements BackgroundMethod {
       HeldCall call, Delivery<?> item, QueueErrorHandler onError, Shutdown shutdown)
       throws Exception {
     try {
-      var unused = call.outcome();
+      var _ = call.outcome();
     } catch (Throwable e) {
       if (e instanceof Exception failure
           && !(e instanceof InterruptedException)

@@ -43,7 +43,7 @@ final class LockedMonos {
         isCancelled.set(true);
         result.cancel(false);
       });
-      var unused =
+      var _ =
           result.whenComplete((value, failure) -> {
             if (failure == null) {
               sink.success(value);

@@ -51,7 +51,7 @@ final class PartitionMethod implements BackgroundMethod {
 
   private static int count(String text) {
     int count = Attributes.number(text);
-    var unused = Partitions.partitionOf("", count); // It knows the limits.
+    var _ = Partitions.partitionOf("", count); // It knows the limits.
     return count;
   }
 

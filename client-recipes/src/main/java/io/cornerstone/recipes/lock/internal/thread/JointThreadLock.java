@@ -63,7 +63,7 @@ public final class JointThreadLock<A> implements KeepableLock<A> {
 
   @Override
   public Registration adopt(A acquisition) {
-    var unused = own(acquisition);
+    var _ = own(acquisition);
     Owner<A> owner = locks.get(0).requireOwner();
     return () -> locks.get(0).remove(owner);
   }

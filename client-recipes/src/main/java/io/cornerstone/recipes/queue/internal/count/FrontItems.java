@@ -97,7 +97,7 @@ public final class FrontItems {
 
   /** Skips the rest of a priority once an item of it is known to wait. */
   private Bytes after(List<KeyValue> page) {
-    KeyValue last = page.get(page.size() - 1);
+    KeyValue last = page.getLast();
     if (!layout.isItem(last)) {
       return layout.pastForeign(ItemPart.READY, last.key());
     }

@@ -103,7 +103,7 @@ public final class ItemCount {
       return ParkingFuture.completedFuture(seen);
     }
     long atMost = seen + page.count() - page.kvs().size();
-    Bytes last = page.kvs().get(page.kvs().size() - 1).key();
+    Bytes last = page.kvs().getLast().key();
     if (pagesLeft == 0 || layout.isItemKey(part, last)) {
       return ParkingFuture.completedFuture(atMost);
     }

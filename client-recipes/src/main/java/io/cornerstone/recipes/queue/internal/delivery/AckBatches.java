@@ -36,7 +36,7 @@ public final class AckBatches {
         outcomes.add(delivery.ack());
       }
     }
-    var unused =
+    var _ =
         ParkingFuture.allOf(begun.toArray(CompletableFuture<?>[]::new))
             .thenRun(
                 () -> sendAll(begun.stream().flatMap(one -> Waiting.join(one).stream()).toList()));
@@ -53,7 +53,7 @@ public final class AckBatches {
 
   private static void send(Session session, List<Ending> batch) {
     Op.Nested txn = new Op.Nested(List.of(), batch.stream().map(Ending::op).toList(), List.of());
-    var unused =
+    var _ =
         EndingTxn.commit(session, txn)
             .thenAccept(outcome -> {
               for (int i = 0; i < batch.size(); i++) {

@@ -109,7 +109,7 @@ public final class DeliveryEnd {
 
   /** Closes a resource when the delivery or its session has ended. */
   void closeAfterwards(Registration resource) {
-    var unused = finished.thenRun(resource::close);
+    var _ = finished.thenRun(resource::close);
   }
 
   void sessionEnded() {
@@ -251,7 +251,7 @@ public final class DeliveryEnd {
   /** Is no settlement: the key of the delivery stays, and any end can still follow. */
   void uncount() {
     Txn txn = item.client().txn().guardedBy(item).then(restoreCount());
-    var unused = Retry.outcome(item.client(), txn::commit, failure -> item.hasSessionEnded());
+    var _ = Retry.outcome(item.client(), txn::commit, failure -> item.hasSessionEnded());
   }
 
   /** Restores the count of the item, unless that has changed since the claim. */
@@ -331,7 +331,7 @@ public final class DeliveryEnd {
   }
 
   private void await(CompletableFuture<Outcome<TxnResult>> request, Ending ending) {
-    var unused = request.thenAccept(outcome -> ended(ending, outcome, answer -> answer));
+    var _ = request.thenAccept(outcome -> ended(ending, outcome, answer -> answer));
   }
 
   /** Takes the outcome of a transaction; {@code part} finds the result of this delivery. */

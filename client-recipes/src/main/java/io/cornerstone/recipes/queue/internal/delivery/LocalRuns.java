@@ -113,7 +113,7 @@ public final class LocalRuns {
                 Op.put(entry, DeliveryCount.reported(item.deliveries()).encode()),
                 new Op.Nested(item.compares(), List.of(Op.delete(item.key())), List.of()));
     Registration reporting = add(spec.layout(), item);
-    var unused =
+    var _ =
         Retry.outcome(
                 item.client(),
                 txn::commit,

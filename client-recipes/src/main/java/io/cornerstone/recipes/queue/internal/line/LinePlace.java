@@ -296,7 +296,7 @@ final class LinePlace {
   void evictAhead() {
     List<Op> evictions = view.evictions();
     if (!evictions.isEmpty()) {
-      var unused = client.txn().then(evictions).commit();
+      var _ = client.txn().then(evictions).commit();
     }
   }
 

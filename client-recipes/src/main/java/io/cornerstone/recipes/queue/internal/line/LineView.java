@@ -129,7 +129,7 @@ public final class LineView {
   /** The key of the first consumer in the line, if this one is behind it at the front. */
   Optional<KeyValue> head() {
     boolean isKnown = zone() == Zone.FRONT && !ahead.isEmpty();
-    return isKnown ? Optional.of(ahead.get(ahead.size() - 1)) : Optional.empty();
+    return isKnown ? Optional.of(ahead.getLast()) : Optional.empty();
   }
 
   /** Whether the key of this consumer is gone. */

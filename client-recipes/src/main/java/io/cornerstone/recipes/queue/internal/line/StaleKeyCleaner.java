@@ -45,7 +45,7 @@ public final class StaleKeyCleaner implements Registration {
     Client client = session.client();
     KeyRange keys = KeyRange.prefix(folder.concat(Bytes.of(lease.hex() + "-")));
     lease = LeaseId.NONE;
-    var unused =
+    var _ =
         Retry.untilAnswered(
             client, () -> client.kv().delete(keys), failure -> session.state().isFinal());
   }

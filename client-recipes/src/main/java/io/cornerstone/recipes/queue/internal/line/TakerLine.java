@@ -341,7 +341,7 @@ public final class TakerLine implements LinePlace.Listener {
 
   private void changed(List<WatchEvent> events) {
     if (!events.isEmpty()) {
-      seenRevision = events.get(events.size() - 1).modRevision();
+      seenRevision = events.getLast().modRevision();
     }
     silence.changed(events);
     place.changed(events);

@@ -148,7 +148,7 @@ public final class Producer {
     if (timeout != null) {
       owner.execute(() -> limit(put, timeout));
     }
-    var unused =
+    var _ =
         put.result()
             .exceptionally(failure -> {
               owner.execute(() -> callerLeft(put));

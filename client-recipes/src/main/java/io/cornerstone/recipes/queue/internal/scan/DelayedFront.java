@@ -277,7 +277,7 @@ public final class DelayedFront implements Registration {
         watchedUntil = min(watchedUntil, end.get());
         latest = null;
         // The last read has relied on the watcher for events that will not come any more.
-        isMissed |= events.get(events.size() - 1).modRevision() < readRevision;
+        isMissed |= events.getLast().modRevision() < readRevision;
       }
     }
     if (isMissed) {

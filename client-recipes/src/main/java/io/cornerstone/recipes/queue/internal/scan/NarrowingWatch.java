@@ -65,7 +65,7 @@ public final class NarrowingWatch implements Registration {
 
   private void changed(List<WatchEvent> events) {
     if (!events.isEmpty()) {
-      long next = events.get(events.size() - 1).modRevision() + 1;
+      long next = events.getLast().modRevision() + 1;
       listener.onEvents(events).ifPresent(end -> open(end, next));
     }
   }

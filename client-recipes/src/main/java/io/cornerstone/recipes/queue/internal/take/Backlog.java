@@ -293,7 +293,7 @@ public final class Backlog {
       return new Cursor(start, from, null, width, since, (int) skipped, skipsLater(count));
     }
     long width = width();
-    Bytes until = layout.readyAfter(items.get(items.size() - 1).key(), width);
+    Bytes until = layout.readyAfter(items.getLast().key(), width);
     return new Cursor(start, from, until, width, since, (int) skipped, skipsLater(count));
   }
 

@@ -357,7 +357,7 @@ final class Claims<T> {
       spec.recent().note(answer.revision());
       size.adapt(chain, won);
       if (!won.isEmpty()) {
-        ahead.keep(offered, won.get(won.size() - 1).entry());
+        ahead.keep(offered, won.getLast().entry());
       }
       pauseIfCrowded(chain, won, () -> finish(places, won));
     }

@@ -171,7 +171,7 @@ final class Suspects {
     /** Frees the seats of the items that were not won. */
     @Override
     public void close() {
-      seated.forEach(unused -> leave());
+      seated.forEach(_ -> leave());
       seated.clear();
     }
   }

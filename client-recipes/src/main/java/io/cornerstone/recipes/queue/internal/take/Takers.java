@@ -310,7 +310,7 @@ public final class Takers<T> implements TakerLine.Listener {
     if (result instanceof ClaimResult.Claimed<T> claimed) {
       boolean overlaps = delivered.stream().anyMatch(TakenItem::isInProgress);
       claimed.items().forEach(this::keepUntilEnd);
-      var unused = handOut(claimed.items()).whenComplete((done, failure) -> attempt.complete(null));
+      var _ = handOut(claimed.items()).whenComplete((done, failure) -> attempt.complete(null));
       if (!claimed.items().isEmpty()) {
         won(claimed, overlaps);
       }
@@ -384,9 +384,9 @@ public final class Takers<T> implements TakerLine.Listener {
     }
     CompletableFuture<Void> given = new ParkingFuture<>();
     // The stages of the caller may block, and may wait for the close.
-    var unused = caller.result.thenRun(() -> given.complete(null));
+    var _ = caller.result.thenRun(() -> given.complete(null));
     owner.deliver(() -> {
-      var unusedToo = caller.give(items).whenComplete((done, failure) -> given.complete(null));
+      var _ = caller.give(items).whenComplete((done, failure) -> given.complete(null));
     });
     return given;
   }

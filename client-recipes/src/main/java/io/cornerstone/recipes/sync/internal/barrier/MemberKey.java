@@ -232,7 +232,7 @@ final class MemberKey {
     CompletableFuture<Void> due = new ParkingFuture<>();
     Registration sessionEnd = session.onEnded(last -> due.cancel(false));
     Timeouts.complete(client, due, null, TOMBSTONE_LIFETIME);
-    var unused =
+    var _ =
         due.whenComplete((done, cancelled) -> sessionEnd.close())
             .thenCompose(done -> send(client.txn().then(Op.delete(tombstone))));
   }

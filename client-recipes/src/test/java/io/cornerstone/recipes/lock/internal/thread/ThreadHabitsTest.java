@@ -24,7 +24,7 @@ class ThreadHabitsTest {
     Runnable acquireAndWait =
         () -> {
           Tracker tracker = habits.track();
-          var unused = tracker.beginNestedWait();
+          var _ = tracker.beginNestedWait();
           trackers.add(tracker);
         };
     Thread thread = new Thread(acquireAndWait);

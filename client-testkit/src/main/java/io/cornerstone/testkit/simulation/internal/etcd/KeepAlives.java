@@ -30,7 +30,7 @@ final class KeepAlives implements Rewrite {
         && imitation.shows(Difference.SESSIONS_END_EARLY)
         && imitation.random().nextInt(RENEWALS_PER_END) == 0) {
       final var revoke = LeaseRevokeRequest.newBuilder().setID(response.getID()).build();
-      var unused = member.propose(CommandKind.LEASE_REVOKE, revoke, Identity.SERVER);
+      var _ = member.propose(CommandKind.LEASE_REVOKE, revoke, Identity.SERVER);
     }
     return message;
   }
