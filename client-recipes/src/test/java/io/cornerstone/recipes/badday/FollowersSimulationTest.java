@@ -28,10 +28,11 @@ class FollowersSimulationTest {
     void run(Site site, Instance app, Instance peer) throws Exception;
   }
 
-  private static void run(boolean hasAccessControl, Script script) {
+  private void run(boolean hasAccessControl, Script script) {
     Simulation.run(
         1,
         world -> {
+          calls.clear();
           Site site = new Site(world, hasAccessControl);
           script.run(
               site, new Instance(site, "app", "app", 0), new Instance(site, "peer", "root", 0));

@@ -44,9 +44,10 @@ class RefusedNotesSimulationTest {
         1,
         world -> {
           Site site = new Site(world, true);
-          Hold hold = holdWithoutPermission(site, new Instance(site, "app", "app", 0));
+          // Granted first, because a holder that may not read its key for a moment loses the lock.
           KeyRange lockKeys = KeyRange.prefix(Row.NAME + "/");
           world.await(site.admin.auth().roleGrant("app", Permission.readWrite(lockKeys)));
+          Hold hold = holdWithoutPermission(site, new Instance(site, "app", "app", 0));
 
           hold.close();
 

@@ -31,6 +31,11 @@ public final class CapturedLog implements AutoCloseable {
     return written.toString(UTF_8).lines().filter(line -> line.contains(text)).toList();
   }
 
+  /** Forgets the lines so far, such as those of a simulation's earlier seed. */
+  public void clear() {
+    written.reset();
+  }
+
   @Override
   public void close() {
     System.setErr(original);

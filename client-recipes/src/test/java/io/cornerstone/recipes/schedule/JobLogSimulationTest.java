@@ -25,6 +25,7 @@ class JobLogSimulationTest {
   @Test
   void aRunThatOutlastsTheNextTimeIsLogged() {
     Stage.run(stage -> {
+      log.clear();
       Instance only = stage.start("a", "01 12:00");
       only.coordinator()
           .schedule(
@@ -38,6 +39,7 @@ class JobLogSimulationTest {
   @Test
   void jobsThatWaitAMinuteForTheLimitAreLoggedOnce() {
     Stage.run(stage -> {
+      log.clear();
       CoordinatorOptions one =
           CoordinatorOptions.DEFAULT.withInstanceName("a").withRunningJobsMax(1);
       Instance only = Instance.start(stage.world, stage.cluster, one);
@@ -61,6 +63,7 @@ class JobLogSimulationTest {
   @Test
   void aWrongClockAndAnotherScheduleAreLoggedOnce() {
     Stage.run(stage -> {
+      log.clear();
       stage.start("wrong", "20 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
       stage.pass(1);
       stage.start("a", "01 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
@@ -76,6 +79,7 @@ class JobLogSimulationTest {
   @Test
   void anotherSpellingOfTheScheduleTakesTheJobFromNobody() {
     Stage.run(stage -> {
+      log.clear();
       stage.start("a", "01 12:00").coordinator().schedule(JOB, NIGHTLY, stage::note);
       stage.pass(1);
       Schedule same = Schedule.cron("0 0 2 ? * MON-SUN", ZoneId.of("Etc/UTC"));
@@ -94,6 +98,7 @@ class JobLogSimulationTest {
   void aPeriodicRunThatIsCutOffIsLogged() {
     for (int seconds : new int[] {2, 60}) {
       Stage.run(stage -> {
+        log.clear();
         Instance only = stage.start("a", "01 12:00");
         only.coordinator()
             .runEvery(JOB, Duration.ofDays(1), hold -> only.sleep(Duration.ofSeconds(seconds)));
@@ -107,6 +112,7 @@ class JobLogSimulationTest {
   @Test
   void aPeriodicRunThatLosesItsSessionPointsToSchedule() {
     Stage.run(stage -> {
+      log.clear();
       Instance only = stage.start("a", "01 12:00");
       only.coordinator().runEvery(JOB, Duration.ofDays(1), hold -> only.sleep(Duration.ofHours(1)));
       stage.pass(1);
@@ -120,6 +126,7 @@ class JobLogSimulationTest {
   @Test
   void aJobOfTwoApplicationsIsLogged() {
     Stage.run(stage -> {
+      log.clear();
       for (String name : List.of("shop", "bank")) {
         CoordinatorOptions options =
             CoordinatorOptions.DEFAULT.withInstanceName(name).withApplicationName(name);

@@ -46,8 +46,8 @@ class JobYearsSimulationTest {
 
   @Test
   void aStartThatMovesWithEachDeploymentIsWarnedOf() {
-    try (CapturedLog log = new CapturedLog()) {
-      Stage.run(stage -> {
+    Stage.run(stage -> {
+      try (CapturedLog log = new CapturedLog()) {
         Instance first = stage.start("a", "01 12:00");
         first.coordinator().schedule(JOB, dailyFrom("20T12:00"), stage::note);
         stage.terminate(first);
@@ -57,8 +57,8 @@ class JobYearsSimulationTest {
             .schedule(JOB, dailyFrom("21T12:00"), stage::note);
         stage.pass(5);
         assertThat(log.lines("may never run")).hasSize(1);
-      });
-    }
+      }
+    });
   }
 
   @Test

@@ -41,8 +41,8 @@ class StuckRunsSimulationTest {
 
   @Test
   void aRunThatIgnoresItsTimeoutKeepsTheJobAndItsStackIsLogged() {
-    try (CapturedLog log = new CapturedLog()) {
-      Stage.run(stage -> {
+    Stage.run(stage -> {
+      try (CapturedLog log = new CapturedLog()) {
         start(stage, TIMEOUT, (instance, run) -> instance.sleepUninterruptibly(MINUTE));
         stage.pass(40);
         assertThat(stage.runs).hasSize(1);
@@ -57,10 +57,10 @@ class StuckRunsSimulationTest {
         assertThat(late.outcome()).isEqualTo(JobRecord.Outcome.TIMED_OUT);
         assertThat(Duration.between(late.startedAt(), late.endedAt()))
             .isGreaterThanOrEqualTo(MINUTE);
-      });
-      assertThat(log.lines("the work of job invoices is stuck")).hasSize(1);
-      assertThat(log.lines("Instance.sleepUninterruptibly")).hasSize(1);
-    }
+        assertThat(log.lines("the work of job invoices is stuck")).hasSize(1);
+        assertThat(log.lines("Instance.sleepUninterruptibly")).hasSize(1);
+      }
+    });
   }
 
   @Test

@@ -15,8 +15,8 @@ class TimerLogSimulationTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void promisesNothingForARunThatWasCancelledOrMoved(boolean isPermanent) {
-    try (CapturedLog log = new CapturedLog()) {
-      Stage.run(stage -> {
+    Stage.run(stage -> {
+      try (CapturedLog log = new CapturedLog()) {
         CompletableFuture<Void> gate = new CompletableFuture<>();
         for (String key : List.of("cancelled", "moved", "kept")) {
           stage.timers.set(key, at("12:00"), "x");
@@ -31,16 +31,16 @@ class TimerLogSimulationTest {
         stage.timers.set("moved", at("18:00"), "x");
         gate.complete(null);
         stage.pass(20);
-      });
 
-      for (String key : List.of("key=cancelled", "key=moved")) {
-        assertThat(log.lines(key))
-            .singleElement()
-            .asString()
-            .contains("has failed")
-            .doesNotContain("run again", "dead letter");
+        for (String key : List.of("key=cancelled", "key=moved")) {
+          assertThat(log.lines(key))
+              .singleElement()
+              .asString()
+              .contains("has failed")
+              .doesNotContain("run again", "dead letter");
+        }
+        assertThat(log.lines("dead letter")).singleElement().asString().contains("key=kept");
       }
-      assertThat(log.lines("dead letter")).singleElement().asString().contains("key=kept");
-    }
+    });
   }
 }

@@ -265,6 +265,7 @@ class TimerYearsSimulationTest {
   @Test
   void aStartThatMovesWithEachDeploymentIsWarnedOf() {
     Stage.run(stage -> {
+      log.clear();
       stage.timers.set("bill", Schedule.every(MONTH, NOON.plus(MONTH)), "x");
       stage.timers.set("bill", Schedule.every(MONTH, time("13:00").plus(MONTH)), "x");
       stage.pass(1);

@@ -85,6 +85,7 @@ class InnerWorkSimulationTest {
     Simulation.run(
         1,
         world -> {
+          seen.clear();
           RareDelays.switchOff(world); // All inner work must begin before the stop.
           SimulatedCluster cluster = world.cluster(1);
           SimulatedWorker app = start(world, cluster, Threads.PLATFORM);
@@ -129,9 +130,9 @@ class InnerWorkSimulationTest {
           }
           inner.run(app.coordinator(), "clean-up", () -> app.sleep(Duration.ofMillis(100)));
           seen.add("interrupted after the clean-up: " + Thread.interrupted());
-        });
-
-    assertThat(seen).containsExactly("account0", "interrupted after the clean-up: false");
+        },
+        "account0",
+        "interrupted after the clean-up: false");
   }
 
   /** The interrupt of a virtual thread waits for the stop actions. */
@@ -146,9 +147,8 @@ class InnerWorkSimulationTest {
           CurrentWork.onStop(() -> app.sleep(TIMEOUT));
           app.after(LONG).await(stopped);
           nest(app, app.coordinator(), List.of(inner));
-        });
-
-    assertThat(seen).containsExactly("interrupted");
+        },
+        "interrupted");
   }
 
   @Test
@@ -159,9 +159,8 @@ class InnerWorkSimulationTest {
           var lock = app.coordinator().lock("inner").withHoldTimeout(Duration.ofMillis(100));
           Throwable thrown = catchThrowable(() -> lock.run(LONG, hold -> app.sleep(LONG)));
           seen.add((thrown instanceof HoldTimeoutException) + ", " + Thread.interrupted());
-        });
-
-    assertThat(seen).containsExactly("true, false");
+        },
+        "true, false");
   }
 
   /** As in any call that waits, the exception stands for the interrupt. */
@@ -174,23 +173,25 @@ class InnerWorkSimulationTest {
           queue.put("item");
           Throwable thrown = catchThrowable(() -> queue.handleInOrder(item -> app.sleep(LONG)));
           seen.add((thrown instanceof InterruptedException) + ", " + Thread.interrupted());
-        });
-
-    assertThat(seen).containsExactly("true, false");
+        },
+        "true, false");
   }
 
   private interface JobWork {
     void run(SimulatedWorker app) throws Exception;
   }
 
-  private static void playJob(Threads threads, JobWork work) {
+  private void playJob(Threads threads, JobWork work, String... expected) {
     Simulation.run(
         1,
         world -> {
+          seen.clear();
           RareDelays.switchOff(world); // Inner work must begin before its interrupt.
           SimulatedWorker app = start(world, world.cluster(1), threads);
           begin(world, app, WorkKind.JOB, LIMITED, () -> work.run(app));
           world.advance(Duration.ofSeconds(10));
+
+          assertThat(seen).containsExactly(expected);
         });
   }
 

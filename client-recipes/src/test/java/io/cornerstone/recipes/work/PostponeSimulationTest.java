@@ -103,8 +103,8 @@ class PostponeSimulationTest {
   @ParameterizedTest
   @EnumSource
   void usesNoAttemptAndIsNoFailure(HandlerKind kind) {
-    try (CapturedLog log = new CapturedLog()) {
-      run(rig -> {
+    run(rig -> {
+      try (CapturedLog log = new CapturedLog()) {
         rig.handle(
             kind,
             ONCE,
@@ -123,8 +123,8 @@ class PostponeSimulationTest {
         assertThat(rig.counted).containsExactly("ok");
         assertThat(kind.deadLetters(rig.coordinator, NAME)).isEmpty();
         assertThat(log.lines(NAME)).isEmpty();
-      });
-    }
+      }
+    });
   }
 
   @ParameterizedTest

@@ -153,8 +153,8 @@ class StopActionsSimulationTest {
 
   @Test
   void aWarningNamesTheRemedyWhenTheInterruptClosesAConnectionToADatabase() {
-    try (CapturedLog log = new CapturedLog()) {
-      run((world, app, lock) -> {
+    run((world, app, lock) -> {
+      try (CapturedLog log = new CapturedLog()) {
         Exception closed = new SocketException("Closed by interrupt");
         for (String name : List.of("sql", "http", "cancelled")) {
           app.coordinator()
@@ -172,12 +172,12 @@ class StopActionsSimulationTest {
               .runNow();
         }
         world.advance(TIMEOUT.multipliedBy(2));
-      });
 
-      assertThat(log.lines("CurrentWork.onStop(statement::cancel)"))
-          .singleElement()
-          .asString()
-          .contains("job sql");
-    }
+        assertThat(log.lines("CurrentWork.onStop(statement::cancel)"))
+            .singleElement()
+            .asString()
+            .contains("job sql");
+      }
+    });
   }
 }

@@ -91,8 +91,13 @@ class CompactorSimulationTest {
     }
   }
 
-  private static void run(Consumer<Store> test) {
-    Simulation.run(1, world -> test.accept(new Store(world)));
+  private void run(Consumer<Store> test) {
+    Simulation.run(
+        1,
+        world -> {
+          log.clear();
+          test.accept(new Store(world));
+        });
   }
 
   @AfterEach

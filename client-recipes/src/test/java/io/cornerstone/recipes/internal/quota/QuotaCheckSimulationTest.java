@@ -40,6 +40,7 @@ class QuotaCheckSimulationTest {
   /** Its store is as full as the test says. */
   private Coordinator start(World world, CoordinatorOptions options) {
     requests = 0;
+    log.clear();
     Client real = world.cluster(1).newClient();
     Maintenance maintenance =
         Reflection.newProxy(
