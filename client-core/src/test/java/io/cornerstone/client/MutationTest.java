@@ -24,9 +24,9 @@ class MutationTest extends PlantedBugs {
             new Mutation(
                 "the listener's thread decides whether the watcher is paused",
                 "watch/WatchStream.java",
-                "      loop.execute(\n          () -> {\n            if (handle.isFull()) {",
+                "      loop.execute(() -> {\n        if (handle.isFull()) {",
                 "      boolean isFull = handle.isFull();\n"
-                    + "      loop.execute(\n          () -> {\n            if (isFull) {"),
+                    + "      loop.execute(() -> {\n        if (isFull) {"),
             new Mutation(
                 "a watcher's end is recorded after the listener was notified",
                 "watch/WatcherHandle.java",
