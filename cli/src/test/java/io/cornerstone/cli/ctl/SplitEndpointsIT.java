@@ -9,6 +9,7 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.ClientConfig;
 import io.cornerstone.client.Credentials;
 import io.cornerstone.server.EmbeddedServer;
+import io.cornerstone.server.FreePorts;
 import io.cornerstone.server.ServerConfig;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +50,11 @@ class SplitEndpointsIT {
     return GrpcProxy.start(ProxyConfig.DEFAULT.withEndpoints(List.of(members)));
   }
 
+  private static GrpcProxy proxyAt(String address, EmbeddedServer server) throws Exception {
+    return GrpcProxy.start(
+        ProxyConfig.DEFAULT.withEndpoints(List.of(url(server))).withListenAddress(address));
+  }
+
   @Test
   void ctlRefusesAllButTheCommandsEndpointAndMember() {
     String options =
@@ -84,6 +90,29 @@ class SplitEndpointsIT {
       stray.close();
 
       root.kv().put("a", "b").join();
+    }
+  }
+
+  @Test
+  void theProxyAsksAnEndpointThatWasDownBeforeItUsesIt() throws Exception {
+    String foreign = "127.0.0.1:" + FreePorts.one();
+    String own = "127.0.0.1:" + FreePorts.one();
+    try (GrpcProxy first = proxy(url(main));
+        GrpcProxy proxy = proxy("http://" + foreign, first.endpoint(), "http://" + own);
+        Client client = Client.connect(config(proxy.endpoint()));
+        Client direct = Client.connect(config(url(stray)))) {
+      client.kv().put("a", "b").join();
+
+      try (GrpcProxy _ = proxyAt(foreign, stray);
+          GrpcProxy _ = proxyAt(own, main)) {
+        first.close();
+        for (int i = 0; i < 12; i++) {
+          assertThat(client.kv().get("a").join().count()).isOne();
+          client.kv().put("a", "b").join();
+        }
+      }
+
+      assertThat(direct.kv().get("a").join().count()).isZero();
     }
   }
 

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the configured members for their cluster, as a client does, and admits those that the {@link
- * ClusterRule} allows. Calls at a member wait for that. A member of another cluster is asked again
- * until it has joined the chosen one.
+ * ClusterRule} allows. Calls at a member wait for that. A member that is down, or of another
+ * cluster, is asked again until it names the chosen one.
  *
  * <p>Runs on one serial executor.
  */
@@ -140,23 +140,30 @@ final class Admission {
     executor.schedule(PAUSE, this::askAll);
   }
 
-  /** A member that has never named its cluster is admitted, since it may only be down. */
+  /** A member that will never name its cluster is admitted, unless it has named another before. */
   private void settle(Upstream member, Answer answer) {
     if (answer == Unnamed.PENDING) {
       return;
     }
-    if (answer instanceof Named(long id) ? id == chosen : !foreign.contains(member)) {
+    boolean isOwn =
+        switch (answer) {
+          case Named(long id) -> id == chosen;
+          case Unnamed why -> why == Unnamed.NEVER && !foreign.contains(member);
+        };
+    if (isOwn) {
       if (foreign.remove(member)) {
         log.info("member belongs to the cluster again: endpoint={}", member);
       }
       member.decide(Status.OK);
       return;
     }
-    if (foreign.add(member)) {
+    if (answer instanceof Named && foreign.add(member)) {
       log.warn("member belongs to another cluster and is not used: endpoint={}", member);
     }
     member.decide(NOT_ADMITTED);
-    executor.schedule(PAUSE_AFTER_CHOICE, () -> ask(member, TIMEOUT_SECONDS));
+    if (!member.isRetired()) {
+      executor.schedule(PAUSE_AFTER_CHOICE, () -> ask(member, SLOW_TIMEOUT_SECONDS));
+    }
   }
 
   /** One request, of whose first response only the header matters. */

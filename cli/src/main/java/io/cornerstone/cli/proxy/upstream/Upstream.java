@@ -170,6 +170,10 @@ public final class Upstream {
     connection.shutdown();
   }
 
+  boolean isRetired() {
+    return connection.isShutdown();
+  }
+
   void close() {
     connection.shutdownNow();
   }
