@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
 /** The pause between the attempts to open a session is short only while no member answers. */
@@ -50,7 +51,8 @@ class SessionPauseSimulationTest {
 
   /**
    * An instance needs a session, the revocation of its old one, and its consumer's keys and reads.
-   * That is about 4.8 requests. With pauses of five seconds it is 5.3 or more.
+   * That is four requests. The first consumers in the line also read again while others join, more
+   * often the further apart these arrive.
    */
   @Test
   void aHundredInstancesReturnWithoutAFloodOfRequests() {
@@ -59,9 +61,11 @@ class SessionPauseSimulationTest {
         world -> {
           SimulatedEtcd.only(); // The requests are counted.
           SimulatedCluster cluster = world.cluster(1);
-          Traffic traffic = new Traffic();
+          List<Traffic> traffics = new ArrayList<>();
           List<Coordinator> apps = new ArrayList<>();
           for (int i = 0; i < 100; i++) {
+            Traffic traffic = new Traffic();
+            traffics.add(traffic);
             apps.add(Coordinator.of(traffic.connect(world, world.process("app-" + i), cluster)));
             apps.get(i).queue("queue", Codec.UTF8).onItem(1, item -> {});
           }
@@ -70,12 +74,15 @@ class SessionPauseSimulationTest {
           cluster.members().forEach(SimulatedMember::kill);
           world.advance(MINUTE);
           world.heal();
-          var _ = traffic.take();
+          traffics.forEach(Traffic::take);
 
           world.advance(Duration.ofSeconds(8));
 
           assertThat(apps).allMatch(app -> app.sessions().current().isPresent());
-          assertThat(traffic.take().per(apps.size()).requests()).isBetween(4.0, 5.25);
+          double[] requests =
+              traffics.stream().mapToDouble(one -> one.take().requests()).sorted().toArray();
+          assertThat(requests[requests.length / 2]).as("the median").isEqualTo(4);
+          assertThat(DoubleStream.of(requests).average().orElseThrow()).isBetween(4.0, 6.0);
         });
   }
 
