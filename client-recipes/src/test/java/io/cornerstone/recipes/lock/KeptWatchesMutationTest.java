@@ -15,9 +15,9 @@ class KeptWatchesMutationTest extends PlantedBugs {
         List.of(
             new Mutation(
                 "a remembered deletion from before the read counts",
-                SOURCES + "PositionRule.java",
+                SOURCES + "Predecessors.java",
                 "event.modRevision() > readAt() && !isRival",
-                "(!event.key().equals(ownKey) || event.modRevision() > readAt()) && !isRival"),
+                "(!event.key().equals(request.ownKey()) || event.modRevision() > readAt()) && !isRival"),
             new Mutation(
                 "a forgotten event leaves no gap",
                 SOURCES + "KeptWatches.java",

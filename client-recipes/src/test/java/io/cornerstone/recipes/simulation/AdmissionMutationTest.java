@@ -9,8 +9,8 @@ import java.util.List;
  * must detect each with the seeds of a normal build. Runs with {@code -Dmutations=}.
  */
 class AdmissionMutationTest extends PlantedBugs {
-  private static final String PREDECESSORS =
-      "src/main/java/io/cornerstone/recipes/internal/contention/Predecessors.java";
+  private static final String CONTENTION =
+      "src/main/java/io/cornerstone/recipes/internal/contention/";
   private static final String WATCH =
       "../client-core/src/main/java/io/cornerstone/client/internal/watch/";
 
@@ -21,14 +21,14 @@ class AdmissionMutationTest extends PlantedBugs {
         List.of(
             new Mutation(
                 "on etcd, a key that shows no lease is no rival",
-                PREDECESSORS,
+                CONTENTION + "PredecessorScan.java",
                 "rule.isRival(kv) || isInDoubt(kv)",
                 "rule.isRival(kv)"),
             new Mutation(
                 "on etcd, a check forgets the rivals beyond the wanted ones",
-                PREDECESSORS,
+                CONTENTION + "PredecessorList.java",
                 "if (!seen.succeeded()) {",
-                "if (!seen.succeeded() && found.size() < needed()) {"),
+                "if (!seen.succeeded() && found.size() < request.rivalsNeeded()) {"),
             new Mutation(
                 "on etcd, the client trusts its own watch ids",
                 List.of(),

@@ -18,7 +18,7 @@ class DeadProcessMutationTest extends PlantedBugs {
         List.of(
             new Mutation(
                 "a waiter for a permit waits for a dead waiter",
-                SOURCES + "Predecessors.java",
+                SOURCES + "PositionRule.java",
                 " && isOfSameProcess.test(rivals.get(0))",
                 ""),
             new Mutation(

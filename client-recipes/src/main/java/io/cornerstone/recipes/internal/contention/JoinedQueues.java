@@ -77,7 +77,7 @@ final class JoinedQueues {
   List<Op> firstPages() {
     List<Op> pages = new ArrayList<>();
     for (Part queue : queues) {
-      pages.add(Predecessors.newest(queue.rule()));
+      pages.add(PredecessorScan.newest(queue.rule()));
     }
     return pages;
   }

@@ -1,24 +1,16 @@
 package io.cornerstone.recipes.internal.contention;
 
-import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
-import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.client.txn.Txn;
-import io.cornerstone.client.txn.TxnResult;
-import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.recipes.internal.contention.KeptWatches.Update;
+import io.cornerstone.recipes.internal.contention.Predecessors.Request;
 import io.cornerstone.recipes.internal.ephemeral.QueueRule;
 import java.util.List;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Decides the next step of a contender in one queue, from the answers and events so far. Pure;
- * {@link QueuePosition} takes the steps.
- *
- * <p>The older rivals are known in one of two ways. Usually {@link Predecessors} has their keys.
- * Behind the many holders of a semaphore, a {@link PredecessorCount} has only their number.
+ * Decides the next step of a contender in one queue, from what it knows of its {@link
+ * Predecessors}. Pure; {@link QueuePosition} takes the steps.
  *
  * <p>A contender that is <i>far</i> from the front watches a few single keys, and reads again when
  * one changes. One that is <i>near</i> watches all deletions in the queue. These arrive in order
@@ -26,6 +18,15 @@ import org.jspecify.annotations.Nullable;
  * an action of another process, which may be dead.
  */
 final class PositionRule {
+  /**
+   * The most keys that one contender watches one by one. Each costs a watcher, so a contender that
+   * would need more watches all deletions in the queue.
+   */
+  private static final int WATCHES_MAX = 16;
+
+  /** A watch of one key costs about as many messages as this number of events. */
+  private static final int EVENTS_PER_WATCH = 4;
+
   enum Next {
     /** The predecessors leave room. */
     ADMIT,
@@ -33,18 +34,16 @@ final class PositionRule {
     WAIT,
     /** The events change nothing. */
     STAY,
-    /** Send {@link #readFirstPage}, and pass the answer to {@link #onPage}. */
-    READ_FIRST_PAGE,
-    /** Send {@link #readNextPage}, and pass the answer to {@link #onPage}. */
-    READ_NEXT_PAGE,
-    /** Send {@link #readCount}, and pass the answer to {@link #onCount}. */
-    READ_COUNT,
-    /** Call {@link #startOver} after a pause, since a change is unlikely but possible. */
+    /** The reading has not shown enough: continue it. */
+    READ_ON,
+    /** What is known may be out of date: begin a new reading. */
+    START_OVER,
+    /** Start over after a pause, since a change is unlikely but possible. */
     START_OVER_SOON,
     /**
-     * Watch all deletions, and then call {@link #startOver}. A waiter for a lock does so one turn
-     * before its own. So its read overlaps with that turn, and the hand-over takes one round trip:
-     * the release, and its event.
+     * Watch all deletions, and then start over. A waiter for a lock does so one turn before its
+     * own. So its read overlaps with that turn, and the hand-over takes one round trip: the
+     * release, and its event.
      */
     MOVE_UP
   }
@@ -56,94 +55,92 @@ final class PositionRule {
    */
   record Watch(List<KeyRange> ranges, boolean hasPuts, boolean hasPrevKvs) {}
 
-  private final QueueRule queue;
-  private final Bytes ownKey;
-  private final long createRevision;
+  /** How the rivals make room. */
+  private enum Kind {
+    /** There is one permit, and it is free when all rivals are deleted. */
+    LOCK,
+    /** There is one permit, and a rival can also give way by changing its value. */
+    BY_VALUE,
+    /** There are several permits. */
+    PERMITS;
 
-  private Predecessors predecessors;
-  private @Nullable PredecessorCount count; // If present, it replaces the predecessors.
-  private boolean mayCount = true; // Until a count has met a key that may be no rival.
+    static Kind of(Request request) {
+      if (request.isExclusive()) {
+        return LOCK;
+      }
+      return request.queue().permits() == 1 ? BY_VALUE : PERMITS;
+    }
+  }
+
+  private PositionRule() {}
+
+  static Next afterRead(Predecessors known) {
+    if (!known.isDecided()) {
+      return Next.READ_ON;
+    }
+    return known.areFewEnough() ? Next.ADMIT : Next.WAIT;
+  }
 
   /**
-   * @param createRevision that of the own key; 0 for a try that has no key yet
+   * Decides after events of the whole queue, and admits only if the room is certain.
+   *
+   * @param isCertain the result of {@link Predecessors#follow}
    */
-  PositionRule(QueueRule queue, Bytes ownKey, long createRevision) {
-    this.queue = queue;
-    this.ownKey = ownKey;
-    this.createRevision = createRevision;
-    this.predecessors = new Predecessors(queue, ownKey);
-  }
-
-  /** Begins with the result of {@link Predecessors#newest}, read without the own keys. */
-  Next start(GetResult firstPage, long readAt) {
-    predecessors.add(firstPage, readAt);
-    return afterPages();
-  }
-
-  /** Begins a new reading, because the last one may be out of date. */
-  Next startOver() {
-    if (count != null) {
-      return Next.READ_COUNT;
+  static Next whenNear(Predecessors known, boolean isCertain, boolean isSessionAlive) {
+    if (isCertain && !known.areFewEnough()) {
+      return Next.STAY;
     }
-    predecessors = predecessors.again();
-    return Next.READ_FIRST_PAGE;
+    return isCertain && known.areAllKnown() && isSessionAlive ? Next.ADMIT : Next.START_OVER;
   }
 
-  Txn readFirstPage(Txn ofOwnKey) {
-    return ofOwnKey.then(predecessors.newestBefore(createRevision));
-  }
-
-  Txn readNextPage(Txn ofOwnKey) {
-    return predecessors.next(ofOwnKey);
-  }
-
-  Txn readCount(Txn ofOwnKey) {
-    return PredecessorCount.read(ofOwnKey, queue, createRevision);
-  }
-
-  Next onPage(TxnResult seen) {
-    predecessors.add(seen);
-    return afterPages();
-  }
-
-  Next onCount(TxnResult seen) {
-    if (seen.succeeded()) {
-      count = new PredecessorCount(queue, createRevision, seen);
-      return areFewEnough() ? Next.ADMIT : Next.WAIT;
+  /** Decides after the update of a single key. */
+  static Next whenFar(Predecessors known, Update update) {
+    if (update.events().stream().anyMatch(change -> change.modRevision() > known.readAt())) {
+      return looksAhead(known) ? Next.MOVE_UP : Next.START_OVER;
     }
-    boolean arePagesStale = count != null; // They have missed the deletions since the first count.
-    count = null;
-    mayCount = false;
-    return arePagesStale ? startOver() : afterPages();
+    // The watcher cannot tell what has happened in this many revisions after the read.
+    long missed = update.after() - known.readAt();
+    if (missed > calmRevisions(known)) {
+      return Next.START_OVER;
+    }
+    return missed > 0 ? Next.START_OVER_SOON : Next.STAY;
   }
 
-  private Next afterPages() {
-    if (predecessors.isDecided()) {
-      return areFewEnough() ? Next.ADMIT : Next.WAIT;
-    }
-    return mayCount && predecessors.isWorthCounting() ? Next.READ_COUNT : Next.READ_NEXT_PAGE;
+  /**
+   * Returns for how many revisions the watched keys are unlikely to change. The rivals before them
+   * usually leave first, and each needs a revision for that.
+   */
+  private static long calmRevisions(Predecessors known) {
+    return switch (Kind.of(known.request())) {
+      case LOCK, BY_VALUE -> known.list().possibleRivals() - (looksAhead(known) ? 2 : 1);
+      case PERMITS -> 0;
+    };
   }
 
   /**
    * Selects what to watch. A rival also leaves if someone overwrites its key without the lease.
    * That is rare, and puts would double the events, so mostly only a long wait includes them.
    *
-   * @param isOfSameProcess whether a key belongs to this process
+   * @param isOfSameProcess whether a key belongs to this process, which cannot die separately
    */
-  Watch watch(boolean isLongWait, Predicate<KeyValue> isOfSameProcess) {
-    List<KeyValue> keys;
-    if (count != null) {
-      keys = List.of();
-    } else if (isLongWait && queue.permits() == 1) {
-      keys = List.of(predecessors.rivalToWatch()); // Puts in the whole range may be data.
-    } else {
-      keys = predecessors.keysToWatch(isOfSameProcess);
+  static Watch watch(Predecessors known, boolean isLongWait, Predicate<KeyValue> isOfSameProcess) {
+    List<KeyRange> wholeQueue = List.of(known.request().queue().rivals());
+    if (known.isCounted()) { // It needs the deleted key to tell a predecessor from a successor.
+      return new Watch(wholeQueue, isLongWait, true);
     }
-    if (keys.isEmpty()) { // A count needs the deleted key to tell a predecessor from a successor.
-      return new Watch(List.of(queue.rivals()), isLongWait, count != null);
+    Kind kind = Kind.of(known.request());
+    List<KeyValue> keys =
+        switch (kind) {
+          // In a long wait, puts in the whole range may be data.
+          case LOCK -> known.areAllKnown() && !isLongWait ? List.of() : List.of(oneRival(known));
+          case BY_VALUE -> List.of(oneRival(known));
+          case PERMITS -> rivalsForPermits(known, isOfSameProcess);
+        };
+    if (keys.isEmpty()) {
+      return new Watch(wholeQueue, isLongWait, false);
     }
     // A waiter for permits writes its key when it is admitted, and a writer when it gives way.
-    boolean doPutsMatter = queue.permits() > 1 || queue.readsValues();
+    boolean doPutsMatter = kind != Kind.LOCK;
     return new Watch(
         keys.stream().map(kv -> KeyRange.single(kv.key())).toList(),
         isLongWait || doPutsMatter,
@@ -151,66 +148,41 @@ final class PositionRule {
   }
 
   /**
-   * Whether another watcher can take over without a read. It may deliver a deletion again, which a
-   * count would subtract twice.
+   * The rival that a blocked contender for one permit waits for. If possible, that is the second
+   * one before it, so that the contender can read the queue while the first one holds the lock.
    */
-  boolean toleratesRepeatedEvents() {
-    return count == null;
+  private static KeyValue oneRival(Predecessors known) {
+    return known.list().rivals().stream().skip(looksAhead(known) ? 1 : 0).findFirst().orElseThrow();
   }
 
-  /** Takes the update of a range that {@link #watch} has selected. */
-  Next onUpdate(KeyRange watched, Update update, boolean isSessionAlive) {
-    return watched.equals(queue.rivals()) ? whenNear(update, isSessionAlive) : whenFar(update);
+  /** Whether another rival has its turn between {@link #oneRival} and the contender. */
+  private static boolean looksAhead(Predecessors known) {
+    return known.request().isExclusive() && known.list().rivals().size() > 1;
   }
 
-  private Next whenFar(Update update) {
-    if (update.events().stream().anyMatch(change -> change.modRevision() > readAt())) {
-      return predecessors.looksAhead() ? Next.MOVE_UP : startOver();
+  /**
+   * The rivals of which one must change before a waiter for permits can be admitted. Empty if it is
+   * cheaper or faster to watch all deletions in the queue.
+   */
+  private static List<KeyValue> rivalsForPermits(
+      Predecessors known, Predicate<KeyValue> isOfSameProcess) {
+    QueueRule queue = known.request().queue();
+    int room = known.request().room();
+    List<KeyValue> rivals = List.copyOf(known.list().rivals());
+    // A rival with another number of permits may hold already, or be admitted after this contender.
+    boolean isBehindWaiter =
+        rivals.size() > queue.permits() && rivals.get(0).value().equals(queue.value());
+    if (isBehindWaiter && isOfSameProcess.test(rivals.get(0))) {
+      return rivals.subList(0, 1); // It waits, and writes its key again when it is admitted.
     }
-    // The watcher cannot tell what has happened in this many revisions after the read.
-    long missed = update.after() - readAt();
-    if (missed > predecessors.calmRevisions()) {
-      return startOver();
-    }
-    return missed > 0 ? Next.START_OVER_SOON : Next.STAY;
-  }
-
-  /** Removes the rivals that have left, and admits only if the room that this gives is certain. */
-  private Next whenNear(Update update, boolean isSessionAlive) {
-    boolean isCertain = update.after() <= readAt(); // Otherwise events in between are missing.
-    for (WatchEvent event : update.events()) {
-      boolean isRival = event instanceof WatchEvent.Put put && queue.isRival(put.kv());
-      if (event.modRevision() > readAt() && !isRival) {
-        isCertain &= remove(event) && !event.key().equals(ownKey);
-      }
-    }
-    if (isCertain && !areFewEnough()) {
-      return Next.STAY;
-    }
-    boolean areAllKnown = count != null || predecessors.areAllKnown();
-    return isCertain && areAllKnown && isSessionAlive ? Next.ADMIT : startOver();
-  }
-
-  /** Returns false if the event does not show whether a predecessor has left. */
-  private boolean remove(WatchEvent departure) {
-    if (count != null) {
-      return !(departure instanceof WatchEvent.Put) && count.remove(departure);
-    }
-    predecessors.remove(departure.key());
-    return true;
-  }
-
-  private boolean areFewEnough() {
-    return count != null ? count.areFewEnough() : predecessors.areFewEnough();
-  }
-
-  /** All keys that were created up to this revision are taken into account. */
-  long readAt() {
-    return count != null ? count.readAt() : predecessors.readAt();
-  }
-
-  /** What the pages have shown. */
-  Predecessors predecessors() {
-    return predecessors;
+    // The contender is blocked as long as more than `room` rivals exist, so one of any room + 1
+    // rivals has to leave. With 3 permits, a contender for one of them that is far from the front
+    // watches the 3 nearest rivals.
+    int watches = room + 1;
+    boolean isFar =
+        !known.areAllKnown()
+            && known.list().scan().otherKeys() - room > (long) EVENTS_PER_WATCH * watches
+            && rivals.stream().allMatch(rival -> rival.version() == 1);
+    return isFar && watches <= WATCHES_MAX ? rivals.subList(0, watches) : List.of();
   }
 }

@@ -9,6 +9,7 @@ import io.cornerstone.client.txn.Relation;
 import io.cornerstone.client.txn.Txn;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.client.watch.WatchEvent;
+import io.cornerstone.recipes.internal.contention.Predecessors.Request;
 import io.cornerstone.recipes.internal.ephemeral.QueueRule;
 import java.util.Optional;
 
@@ -27,12 +28,11 @@ final class PredecessorCount {
   private long older;
 
   /**
-   * @param createRevision that of the own keys; 0 for a try that has none
    * @param counted the result of {@link #read}, which has succeeded
    */
-  PredecessorCount(QueueRule rule, long createRevision, TxnResult counted) {
-    this.room = rule.permits() - rule.permitsWanted();
-    this.createRevision = createRevision;
+  PredecessorCount(Request request, TxnResult counted) {
+    this.room = request.room();
+    this.createRevision = request.createRevision();
     this.readAt = counted.revision();
     this.older = counted.get(1).count() - (createRevision == 0 ? 0 : counted.get(2).kvs().size());
   }
@@ -41,7 +41,9 @@ final class PredecessorCount {
    * Adds the reads to a transaction that has one operation in each branch. It does not succeed if
    * the queue is empty or has a key that may be no rival.
    */
-  static Txn read(Txn txn, QueueRule rule, long createRevision) {
+  static Txn read(Txn txn, Request request) {
+    QueueRule rule = request.queue();
+    long createRevision = request.createRevision();
     Txn all =
         txn.when(new Compare.Value(rule.rivals(), Relation.EQUAL, rule.value()))
             .when(new Compare.Lease(rule.rivals(), Relation.NOT_EQUAL, LeaseId.NONE))

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,10 +37,10 @@ import org.jspecify.annotations.Nullable;
  * state             step of the rule       new state
  * READING           ADMIT                  HAS_ROOM
  *                   WAIT                   WAITING
- *                   a read                 READING
+ *                   READ_ON                READING
  * WAITING           ADMIT                  HAS_ROOM
  *                   STAY, START_OVER_SOON  WAITING
- *                   a read, MOVE_UP        READING
+ *                   START_OVER, MOVE_UP    READING
  * any               (close)                CLOSED
  * </pre>
  */
@@ -87,7 +86,7 @@ final class QueuePosition {
   private final SerialExecutor steps;
   private final Client client;
   private final QueueRule queue;
-  private final PositionRule rule;
+  private final Predecessors known;
   private final ContenderKey own;
   private final long createRevision;
   private final Owner owner;
@@ -113,17 +112,18 @@ final class QueuePosition {
     this.own = own;
     this.createRevision = createRevision;
     this.owner = owner;
-    this.rule = new PositionRule(queue, own.key(), createRevision);
+    this.known = new Predecessors(new Predecessors.Request(queue, own.key(), createRevision));
   }
 
-  /** Starts with the result of {@link Predecessors#newest}, read without the own keys. */
+  /** Starts with the result of {@link PredecessorScan#newest}, read without the own keys. */
   void start(GetResult firstPage, long readAt) {
-    takeAfterRead(rule.start(firstPage, readAt));
+    known.start(firstPage, readAt);
+    decideAfterRead();
   }
 
   /** Reads the predecessors anew. */
   void recheck() {
-    take(rule.startOver());
+    read(known.startOver());
   }
 
   QueueRule queue() {
@@ -134,9 +134,9 @@ final class QueuePosition {
     return state == State.HAS_ROOM;
   }
 
-  /** See {@link Predecessors#hasAmpleRoom}. */
+  /** See {@link PredecessorList#hasAmpleRoom}. */
   boolean hasAmpleRoom() {
-    return rule.predecessors().hasAmpleRoom();
+    return known.list().hasAmpleRoom();
   }
 
   /** Whether the decision rests on a later state than that of the first page. */
@@ -146,7 +146,7 @@ final class QueuePosition {
 
   /** All keys that were created up to this revision are taken into account. */
   long readAt() {
-    return rule.readAt();
+    return known.readAt();
   }
 
   void close() {
@@ -155,7 +155,7 @@ final class QueuePosition {
 
   /** The holder that this position waits for, if the reads have shown it. */
   Optional<KeyValue> holder() {
-    return state == State.WAITING ? rule.predecessors().holder() : Optional.empty();
+    return state == State.WAITING ? known.list().holder() : Optional.empty();
   }
 
   private void take(Next step) {
@@ -171,9 +171,8 @@ final class QueuePosition {
         }
       }
       case STAY -> {}
-      case READ_FIRST_PAGE -> read(rule.readFirstPage(readOwnKey()), rule::onPage);
-      case READ_NEXT_PAGE -> read(rule.readNextPage(readOwnKey()), rule::onPage);
-      case READ_COUNT -> read(rule.readCount(readOwnKey()), rule::onCount);
+      case READ_ON -> read(known.nextRead());
+      case START_OVER -> recheck();
       case START_OVER_SOON -> {
         if (postponedRead == null) {
           postponedRead = steps.schedule(RECHECK_PAUSE, this::recheck);
@@ -183,18 +182,16 @@ final class QueuePosition {
     }
   }
 
-  private void takeAfterRead(Next step) {
-    if (step == Next.ADMIT || step == Next.WAIT) { // The reading is complete.
-      QueueWarnings.check(own.session(), queue, rule.predecessors());
+  private void decideAfterRead() {
+    if (known.isDecided()) {
+      QueueWarnings.check(own.session(), queue, known.list());
     }
-    take(step);
+    take(PositionRule.afterRead(known));
   }
 
-  private Txn readOwnKey() {
-    return client.txn().then(Op.get(own.key())).otherwise(Op.get(own.key()));
-  }
-
-  private void read(Txn reads, Function<TxnResult, Next> decide) {
+  private void read(Predecessors.Read read) {
+    Txn ofOwnKey = client.txn().then(Op.get(own.key())).otherwise(Op.get(own.key()));
+    Txn reads = read.addTo().apply(ofOwnKey);
     cancelPostponedRead();
     state = State.READING;
     hasReadAgain = true;
@@ -203,7 +200,7 @@ final class QueuePosition {
             client,
             () -> WaiterFuture.completeOn(owner.answers(), reads.commit()),
             owner::shouldAbort),
-        seen -> onRead(seen, decide),
+        seen -> onRead(read, seen),
         failure -> {
           if (state == State.READING) {
             owner.onFailure(failure);
@@ -211,7 +208,7 @@ final class QueuePosition {
         });
   }
 
-  private void onRead(TxnResult seen, Function<TxnResult, Next> decide) {
+  private void onRead(Predecessors.Read read, TxnResult seen) {
     if (state != State.READING) {
       return;
     }
@@ -223,14 +220,15 @@ final class QueuePosition {
       owner.onFailure( // The others no longer wait for this contender.
           new HoldLostException("overwritten before it was held: " + own.key(), false));
     } else {
-      takeAfterRead(decide.apply(seen));
+      read.onAnswer().accept(seen);
+      decideAfterRead();
     }
   }
 
   private void await() {
     state = State.WAITING;
     hasReadAgain = true;
-    PositionRule.Watch wanted = rule.watch(isLongWait, own::isOfSameProcess);
+    PositionRule.Watch wanted = PositionRule.watch(known, isLongWait, own::isOfSameProcess);
     if (!wanted.hasPuts() && longWaitTimer == null) {
       longWaitTimer = steps.schedule(LONG_WAIT, this::beginLongWait);
     }
@@ -243,10 +241,11 @@ final class QueuePosition {
 
   private void beginLongWait() {
     isLongWait = true;
-    if (state == State.WAITING && rule.toleratesRepeatedEvents()) {
-      await();
-    } else if (state == State.WAITING) {
+    if (state == State.WAITING && known.isCounted()) {
+      // The new watcher may deliver a deletion again, which a count would subtract twice.
       recheck();
+    } else if (state == State.WAITING) {
+      await();
     }
   }
 
@@ -284,8 +283,11 @@ final class QueuePosition {
       if (update.end() != null) {
         unwatch(scope);
         KeyWatch.refusal(update.end()).ifPresentOrElse(owner::onFailure, this::recheck);
+      } else if (scope.range().equals(queue.rivals())) {
+        boolean isCertain = known.follow(update);
+        take(PositionRule.whenNear(known, isCertain, own.session().isAlive()));
       } else {
-        take(rule.onUpdate(scope.range(), update, own.session().isAlive()));
+        take(PositionRule.whenFar(known, update));
       }
     }
   }

@@ -6,6 +6,7 @@ import io.cornerstone.recipes.internal.layout.Subject;
 import io.cornerstone.recipes.internal.plumbing.Once;
 import io.cornerstone.recipes.session.Session;
 import io.cornerstone.recipes.session.internal.SessionAccess;
+import java.util.Optional;
 
 /** Warns, once for each session, of what the reads of a queue have shown. */
 final class QueueWarnings {
@@ -21,8 +22,8 @@ final class QueueWarnings {
 
   private QueueWarnings() {}
 
-  static void check(Session session, QueueRule rule, Predecessors read) {
-    long keys = read.scannedData();
+  static void check(Session session, QueueRule rule, PredecessorList read) {
+    long keys = read.scan().scannedData();
     if (keys >= DATA_KEYS_TO_WARN) {
       String name = rule.subject().map(Subject::name).orElse(rule.ownPrefix().utf8());
       if (isFirst(session, name)) {
@@ -34,7 +35,10 @@ final class QueueWarnings {
             name);
       }
     }
-    rule.differenceFrom(read.known()).filter(text -> isFirst(session, text)).ifPresent(LOG::warn);
+    Optional<String> difference = rule.differenceFrom(read.rivals());
+    if (difference.isPresent() && isFirst(session, difference.get())) {
+      LOG.warn(difference.get());
+    }
   }
 
   private static boolean isFirst(Session session, String subject) {

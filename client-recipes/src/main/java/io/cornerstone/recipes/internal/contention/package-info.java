@@ -10,13 +10,15 @@
  * <ol>
  *   <li>{@code lock.Mutex} starts a {@code Contender}. Its first transaction creates the key of the
  *       contender and reads the older ones.
- *   <li>{@code Predecessors} decides from these whether the lock is acquired. Behind the many
- *       holders of a semaphore, {@code PredecessorCount} counts them instead. Among much data,
- *       {@code ContenderSearch} finds them by their leases.
- *   <li>If not, its {@code QueuePosition} waits, as {@code PositionRule} decides. Behind up to
- *       eight contenders, it follows all deletions under the name, and needs no further read.
- *       Behind more, it watches the second key before its own. When that key is deleted, it reads
- *       again, and follows all deletions from there.
+ *   <li>{@code Predecessors} keeps what is known of these, and {@code PositionRule} decides from it
+ *       whether the lock is acquired. Usually a {@code PredecessorList} has their keys, which a
+ *       {@code PredecessorScan} reads. Behind the many holders of a semaphore, {@code
+ *       PredecessorCount} counts them instead. Among much data, {@code ContenderSearch} finds them
+ *       by their leases.
+ *   <li>If it is not, its {@code QueuePosition} waits, as the same rule decides. Behind up to eight
+ *       contenders, it follows all deletions under the name, and needs no further read. Behind
+ *       more, it watches the second key before its own. When that key is deleted, it reads again,
+ *       and follows all deletions from there.
  *   <li>The watcher comes from {@code KeptWatches}, and stays there for a moment after the wait.
  *       Keys are reused, so a process that contends again finds it running.
  *   <li>The caller gets an {@code OwnedKey}, which is the {@code Hold}. Its {@code LossWatch}

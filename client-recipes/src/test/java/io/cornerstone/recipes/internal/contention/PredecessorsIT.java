@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
+import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.kv.PutOptions;
@@ -48,7 +49,7 @@ class PredecessorsIT {
     Predecessors rivals = decide(firstPage(1));
 
     assertThat(rivals.areFewEnough()).isFalse();
-    assertThat(rivals.keysToWatch(kv -> false)).extracting(KeyValue::key).containsExactly(second);
+    assertThat(watched(rivals)).containsExactly(KeyRange.single(second));
     assertThat(requests).isEqualTo(1);
   }
 
@@ -59,7 +60,7 @@ class PredecessorsIT {
     Predecessors rivals = decide(firstPage(1));
 
     assertThat(rivals.areAllKnown()).isTrue();
-    assertThat(rivals.keysToWatch(kv -> false)).isEmpty();
+    assertThat(watched(rivals)).containsExactly(rivals.request().queue().rivals());
     assertThat(requests).isEqualTo(1);
   }
 
@@ -83,10 +84,10 @@ class PredecessorsIT {
     keys.subList(5, 7).forEach(key -> client.kv().delete(key).join());
     decide(rivals);
 
-    keys.subList(permits, 5).forEach(rivals::remove);
+    keys.subList(permits, 5).forEach(rivals.list()::remove);
 
     assertThat(rivals.areFewEnough()).isFalse();
-    assertThat(rivals.holder().map(KeyValue::key)).contains(keys.get(0));
+    assertThat(rivals.list().holder().map(KeyValue::key)).contains(keys.get(0));
   }
 
   @Test
@@ -131,6 +132,10 @@ class PredecessorsIT {
     assertThat(firstPageKeys).isEqualTo(8);
   }
 
+  private static List<KeyRange> watched(Predecessors rivals) {
+    return PositionRule.watch(rivals, false, _ -> false).ranges();
+  }
+
   private Bytes contend(int number) {
     Bytes key = Bytes.of("a/" + lease.hex() + "-" + number);
     client.kv().put(key, Bytes.EMPTY, PutOptions.DEFAULT.withLease(lease)).join();
@@ -139,10 +144,10 @@ class PredecessorsIT {
 
   private Predecessors firstPage(int permits) {
     Rule rule = new Rule(Bytes.of("a/"), permits);
-    Predecessors rivals = new Predecessors(rule, null);
-    GetResult page = client.txn().then(Predecessors.newest(rule)).commit().join().get(0);
+    Predecessors rivals = new Predecessors(new Predecessors.Request(rule, Bytes.of("own"), 0));
+    GetResult page = client.txn().then(PredecessorScan.newest(rule)).commit().join().get(0);
     firstPageKeys = page.kvs().size();
-    rivals.add(withoutLeases(page), page.revision());
+    rivals.start(withoutLeases(page), page.revision());
     return rivals;
   }
 
@@ -159,10 +164,11 @@ class PredecessorsIT {
   private Predecessors decide(Predecessors rivals) {
     while (!rivals.isDecided()) {
       Txn ownKey = client.txn().then(Op.get("own")).otherwise(Op.get("own"));
-      TxnResult seen = rivals.next(ownKey).commit().join();
+      Predecessors.Read read = rivals.nextRead();
+      TxnResult seen = read.addTo().apply(ownKey).commit().join();
       requests++;
       countValues(seen);
-      rivals.add(seen);
+      read.onAnswer().accept(seen);
     }
     return rivals;
   }
