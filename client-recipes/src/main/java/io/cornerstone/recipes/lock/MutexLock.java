@@ -33,7 +33,6 @@ import java.util.function.BooleanSupplier;
  * interface. Threads that share the lock must share this object.
  *
  * <p>At most one thread of this process contends in the cluster; the others wait for a local lock.
- * Waiting threads hold no monitor, so virtual threads are not pinned.
  *
  * <p>After a loss, {@code tryLock} on the owning thread is false, and {@code lock} throws {@link
  * HoldLostException}. The lock of a thread that has died is released within a second.

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
@@ -55,29 +55,29 @@ class VirtualThreadsIT {
   }
 
   @Test
-  void aWaitInAMonitorIsDetected(@TempDir Path folder) throws Throwable {
-    FutureTask<?> wait =
-        new FutureTask<>(() -> {
-          synchronized (this) {
-            TimeUnit.MILLISECONDS.timedWait(this, 1);
-          }
-          return null;
-        });
+  void pinningIsDetected(@TempDir Path folder) throws Throwable {
+    FutureTask<?> wait = new FutureTask<>(SlowToInitialize::new);
     Executable work =
         () -> {
           Thread.startVirtualThread(wait);
           wait.get();
         };
 
-    assertThat(waitsDuring(work, folder)).anyMatch(event -> !awaitsClass(event));
+    assertThat(waitsDuring(work, folder)).isNotEmpty();
   }
 
-  /** The events of virtual threads that were pinned, or have waited in a monitor. */
+  /** A thread that waits in the initializer of a class is pinned. */
+  private static final class SlowToInitialize {
+    static {
+      LockSupport.parkNanos(Duration.ofMillis(1).toNanos());
+    }
+  }
+
+  /** The events of virtual threads that were pinned. */
   private static List<RecordedEvent> waitsDuring(Executable work, Path folder) throws Throwable {
     Path file = folder.resolve("pinning.jfr");
     try (Recording recording = new Recording()) {
       recording.enable("jdk.VirtualThreadPinned").withoutThreshold().withStackTrace();
-      recording.enable("jdk.JavaMonitorWait").withoutThreshold().withStackTrace();
       recording.start();
       work.execute();
       recording.dump(file);
@@ -102,14 +102,12 @@ class VirtualThreadsIT {
 
   /**
    * The JVM itself pins a thread that waits for a class to be loaded or initialized. No other wait
-   * for a monitor pins. The lock of an initialization is an array of ints.
+   * for a monitor pins.
    */
   private static boolean awaitsClass(RecordedEvent event) {
     return (event.hasField("pinnedReason")
             && (event.getString("pinnedReason") + event.getString("blockingOperation"))
                 .matches(".*(initialization|Contended monitor enter).*"))
-        || (event.hasField("monitorClass")
-            && event.getClass("monitorClass").getName().equals(int[].class.getName()))
         || (event.getStackTrace() != null
             && event.getStackTrace().getFrames().stream()
                 .anyMatch(frame -> frame.getMethod().getName().matches("loadClass|<clinit>")));

@@ -20,7 +20,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +59,7 @@ public final class Execution {
   private final Set<Listener> listeners = new LinkedHashSet<>();
 
   /** No interrupt follows {@link #detachThread}, because both hold this lock. */
-  private final ReentrantLock threadLock = new ReentrantLock();
+  private final Object threadLock = new Object();
 
   private volatile @Nullable Thread thread;
   private volatile boolean ownsInterrupt;
@@ -128,9 +127,9 @@ public final class Execution {
   private static int interruptsOfCaller(List<Execution> executions) {
     int sum = 0;
     for (Execution each : executions) {
-      each.threadLock.lock();
-      sum += Thread.currentThread().equals(each.thread) ? each.interrupts : 0;
-      each.threadLock.unlock();
+      synchronized (each.threadLock) {
+        sum += Thread.currentThread().equals(each.thread) ? each.interrupts : 0;
+      }
     }
     return sum;
   }
@@ -161,9 +160,9 @@ public final class Execution {
 
   /** No interrupt is sent after this call has returned. */
   public void detachThread() {
-    threadLock.lock();
-    thread = null;
-    threadLock.unlock();
+    synchronized (threadLock) {
+      thread = null;
+    }
   }
 
   /** Returns where the work is now. The result is empty while it has no thread. */
@@ -254,15 +253,12 @@ public final class Execution {
   }
 
   private void interrupt() {
-    threadLock.lock();
-    try {
+    synchronized (threadLock) {
       Thread target = thread;
       if (target != null) {
         interrupts++;
         environment.interrupt(target);
       }
-    } finally {
-      threadLock.unlock();
     }
   }
 

@@ -26,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +60,7 @@ public final class HeldWork {
   /** Stops asynchronous work. It is null for work on a thread, which is interrupted. */
   private final @Nullable Runnable cancel;
 
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
   private final Slot lossListener = new Slot();
   private final Slot timer = new Slot();
 
@@ -336,8 +335,7 @@ public final class HeldWork {
   /** Stops the work, unless the watchdog has done that before or the work has ended. */
   void stop() {
     boolean isOverdue = hold instanceof TimeLimited limited && limited.isOverdue();
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (state == State.RUNNING) {
         state = State.STOPPED;
         if (isOverdue) {
@@ -349,18 +347,13 @@ public final class HeldWork {
           cancel.run();
         }
       }
-    } finally {
-      lock.unlock();
     }
     watchEnded.complete(null);
   }
 
   boolean isStopped() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       return state == State.STOPPED;
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -372,19 +365,17 @@ public final class HeldWork {
     }
     lossListener.close();
     timer.close();
-    lock.lock();
-    try {
+    boolean isFinished;
+    synchronized (lock) {
       if (state == State.RUNNING) {
         state = State.FINISHED;
       }
-
-      return state == State.FINISHED;
-    } finally {
-      lock.unlock();
-      groups.forEach(group -> group.remove(this));
-      left.complete(null);
-      watchEnded.complete(null);
+      isFinished = state == State.FINISHED;
     }
+    groups.forEach(group -> group.remove(this));
+    left.complete(null);
+    watchEnded.complete(null);
+    return isFinished;
   }
 
   /** Such a failure must not tell the caller of the enclosing work that nothing has begun. */

@@ -6,7 +6,6 @@ import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.recipes.internal.plumbing.Slot;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
@@ -18,7 +17,7 @@ public final class TimeLimit implements Registration {
   private final Slot timer = new Slot();
 
   /** The stop runs under this lock, so it either ends before the close or never runs. */
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
 
   private boolean isClosed; // The lock guards it.
 
@@ -39,13 +38,10 @@ public final class TimeLimit implements Registration {
   private void expire(Execution run, Consumer<Optional<Throwable>> stop) {
     // The stack is taken first, because the interrupt makes the thread leave the place.
     Optional<Throwable> stack = run.stack();
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (!isClosed) {
         stop.accept(stack);
       }
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -53,8 +49,8 @@ public final class TimeLimit implements Registration {
   @Override
   public void close() {
     timer.close();
-    lock.lock();
-    isClosed = true;
-    lock.unlock();
+    synchronized (lock) {
+      isClosed = true;
+    }
   }
 }
