@@ -4,7 +4,7 @@ import io.cornerstone.client.Bytes;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The {@link Fields} in a key under {@link KeyParts#LAST_ERROR}. Pure. */
+/** The {@link Fields} in the key {@link QueueKeys#lastError}. Pure. */
 public final class FailureFormat {
   private FailureFormat() {}
 

@@ -32,7 +32,7 @@ public class LockOwners<A> {
 
   /**
    * The acquisitions of one thread. Only that thread enters, but another one can undo a {@linkplain
-   * BlockingLock#keep kept} entry.
+   * KeepableLock#keep kept} entry.
    */
   static final class Owner<A> {
     final Thread thread = Thread.currentThread();
