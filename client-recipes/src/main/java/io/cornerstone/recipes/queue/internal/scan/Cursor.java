@@ -3,9 +3,12 @@ package io.cornerstone.recipes.queue.internal.scan;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.GetResult;
+import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,17 @@ public record Cursor(
     int skipped,
     boolean skipsLater) {
 
+  /**
+   * What the {@link #reads} have found at one revision.
+   *
+   * @param ready the keys under {@code ready} from the cursor on
+   * @param recent the deliveries that are newer than {@link #since}
+   * @param takenCount the number of all deliveries
+   * @param countBefore the number of keys under {@code ready} from the floor up to the cursor
+   */
+  public record Found(
+      long revision, GetResult ready, List<KeyValue> recent, long takenCount, long countBefore) {}
+
   /** Assumes nothing about the queue from a key on. */
   public static Cursor start(Bytes floor) {
     return new Cursor(floor, floor, null, 1, 0, 0, false);
@@ -52,6 +66,15 @@ public record Cursor(
       reads.add(Op.get(KeyRange.between(floor, from), counted));
     }
     return reads;
+  }
+
+  /** Takes the results of {@link #reads} from the front of {@code results}. */
+  public Found found(long revision, Iterator<GetResult> results) {
+    GetResult ready = results.next();
+    List<KeyValue> recent = results.next().kvs();
+    long takenCount = isAtStart() ? recent.size() : results.next().count();
+    long countBefore = isAtStart() ? 0 : results.next().count();
+    return new Found(revision, ready, recent, takenCount, countBefore);
   }
 
   /** Expects that so many more items are taken. */

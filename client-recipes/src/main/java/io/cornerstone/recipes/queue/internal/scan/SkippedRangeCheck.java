@@ -5,8 +5,8 @@ import io.cornerstone.client.Client;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Registration;
 import io.cornerstone.client.kv.GetOptions;
+import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.txn.Op;
-import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.client.watch.WatchEvent;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
@@ -18,7 +18,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,13 +105,11 @@ public final class SkippedRangeCheck implements Registration {
   }
 
   /** Takes the results of {@link #reads}, and returns whether they have found keys. */
-  public boolean hasFound(TxnResult answer, long nowMillis) {
-    readRevision = answer.revision();
-    int end = answer.results().size();
-    if (current.ranges().isEmpty()) {
+  public boolean hasFound(List<GetResult> counts, long revision, long nowMillis) {
+    readRevision = revision;
+    if (counts.isEmpty()) {
       return false;
-    } else if (IntStream.range(end - current.ranges().size(), end)
-        .anyMatch(i -> answer.get(i).count() > 0)) {
+    } else if (counts.stream().anyMatch(range -> range.count() > 0)) {
       return true;
     } else if (hasNews) {
       return false; // The next read sweeps again.

@@ -6,7 +6,6 @@ import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Compare;
 import io.cornerstone.client.txn.Op;
-import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.keys.KeyOrder;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.FailureFormat;
@@ -85,26 +84,24 @@ public final class Backlog {
   private final boolean isReliable;
 
   /**
-   * @param answer has the results of {@link Cursor#reads} from {@code index} on
    * @param later the keys of {@code later} that the same request has returned
    * @param mustWait whether this consumer must leave a free item in the queue; see {@link Suspects}
    */
   Backlog(
       QueueSpec<?> spec,
       Cursor cursor,
-      TxnResult answer,
-      int index,
+      Cursor.Found found,
       List<KeyValue> later,
       Predicate<KeyValue> mustWait) {
     this.spec = spec;
     this.layout = spec.layout();
     this.cursor = cursor;
-    this.revision = answer.revision();
-    this.ready = answer.get(index);
-    this.recent = answer.get(index + 1).kvs();
+    this.revision = found.revision();
+    this.ready = found.ready();
+    this.recent = found.recent();
     this.later = later;
-    this.takenCount = cursor.isAtStart() ? recent.size() : answer.get(index + 2).count();
-    this.countBefore = cursor.isAtStart() ? 0 : answer.get(index + 3).count();
+    this.takenCount = found.takenCount();
+    this.countBefore = found.countBefore();
     this.recentItems =
         recent.stream().map(kv -> layout.allReady().key().concat(kv.value())).toList();
     this.taken = new HashSet<>(recentItems);

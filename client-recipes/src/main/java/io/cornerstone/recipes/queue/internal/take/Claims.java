@@ -214,29 +214,22 @@ final class Claims<T> {
           Stream.concat(moves.stream().map(ItemStateChange::op), floor.writes(moves).stream())
               .toList();
       DelayedFront.Read later = cursor.skipsLater() ? null : delayed.read(now);
-      List<Op> first = new ArrayList<>(writes);
-      first.add(Op.get(layout.floor()));
-      if (later != null) {
-        first.add(later.op());
-      }
       Bytes sweepUntil = floor.isWrong() ? layout.allReady().key() : floor.key();
-      Txn txn =
-          client
-              .txn()
-              .then(first)
-              .then(cursor.reads(layout, wanted))
-              .then(sweeps.reads(sweepUntil, now, mustSweep));
+      FrontRead read =
+          new FrontRead(
+              layout, writes, later, cursor, wanted, sweeps.reads(sweepUntil, now, mustSweep));
+      Txn txn = client.txn().then(read.ops());
       await(
           Retry.untilAnswered(client, txn::commit, this::isOver),
-          answer -> {
-            List<KeyValue> due = List.of();
+          result -> {
+            FrontRead.Answer answer = read.answer(result);
             if (later != null) {
-              GetResult found = answer.get(writes.size() + 1);
-              delayed.update(later, found, answer.revision());
-              due = found.kvs();
+              delayed.update(later, answer.later().orElseThrow(), result.revision());
             }
-            if (floor.update(answer.get(writes.size()).first(), sweeps.hasFound(answer, now))) {
-              onRead(new Backlog(spec, cursor, answer, first.size(), due, this::mustWait));
+            if (floor.update(
+                answer.floor(), sweeps.hasFound(answer.sweeps(), result.revision(), now))) {
+              List<KeyValue> due = answer.later().map(GetResult::kvs).orElse(List.of());
+              onRead(new Backlog(spec, cursor, answer.front(), due, this::mustWait));
             } else {
               cursor = Cursor.start(floor.key());
               read(List.of());
@@ -268,16 +261,17 @@ final class Claims<T> {
       cursor = backlog.next(count).above(floor.key());
       ClaimRule.Next next =
           rule.after(backlog, delayed.items(), sweeps.nextMillis(), spec.clock().millis());
-      if (next instanceof ClaimRule.Read read) {
-        read(moveLimit.cut(read.moves()));
-      } else if (next instanceof ClaimRule.Sweep) {
-        mustSweep = true;
-        read(List.of());
-      } else if (next instanceof ClaimRule.Claim claim) {
-        leavesBacklog = claim.leavesBacklog();
-        withFence(own -> reserve(own, claim.candidates()));
-      } else {
-        onResult.accept(new ClaimResult.Empty<>(((ClaimRule.Wait) next).read()));
+      switch (next) {
+        case ClaimRule.Read(var moves) -> read(moveLimit.cut(moves));
+        case ClaimRule.Sweep() -> {
+          mustSweep = true;
+          read(List.of());
+        }
+        case ClaimRule.Claim claim -> {
+          leavesBacklog = claim.leavesBacklog();
+          withFence(own -> reserve(own, claim.candidates()));
+        }
+        case ClaimRule.Wait(var read) -> onResult.accept(new ClaimResult.Empty<>(read));
       }
     }
 

@@ -8,8 +8,6 @@ import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.GetResult;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
-import io.cornerstone.client.txn.OpResult;
-import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.work.WorkerTakes;
@@ -56,19 +54,17 @@ class ClaimRuleTest {
     Bytes floor = LAYOUT.allReady().key();
     Bytes from = read.equals("skipping") ? LAYOUT.ready(id(0)) : floor;
     Bytes until = read.equals("bounded") ? LAYOUT.ready(id(50)) : null;
-    List<OpResult> results =
-        Stream.of(
-                new GetResult(HEADER, ready, read.equals("cut"), free),
-                new GetResult(HEADER, List.of(), false, 0),
-                new GetResult(HEADER, List.of(), false, 0), // No delivery,
-                new GetResult(HEADER, List.of(), false, 1)) // but an item before the cursor.
-            .<OpResult>map(OpResult.Get::new)
-            .toList();
+    List<GetResult> results =
+        List.of(
+            new GetResult(HEADER, ready, read.equals("cut"), free),
+            new GetResult(HEADER, List.of(), false, 0),
+            new GetResult(HEADER, List.of(), false, 0), // No delivery,
+            new GetResult(HEADER, List.of(), false, 1)); // but an item before the cursor.
+    Cursor cursor = new Cursor(floor, from, until, 1, 0, 0, false);
     return new Backlog(
         SPEC,
-        new Cursor(floor, from, until, 1, 0, 0, false),
-        new TxnResult(HEADER, true, results),
-        0,
+        cursor,
+        cursor.found(HEADER.revision(), results.iterator()),
         IntStream.range(0, due).mapToObj(i -> item(LAYOUT.later(NOW, id(90 + i)), 0)).toList(),
         kv -> first.equals("held") && kv.equals(ready.get(0)));
   }
