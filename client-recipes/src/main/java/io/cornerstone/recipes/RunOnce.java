@@ -184,17 +184,18 @@ final class RunOnce {
     Task task = context.runner().task(new WorkId(WorkId.Kind.ONCE, name, 1));
     WorkEnd end = task.runStepHere(() -> work.run(hold));
     hasBegun = task.hasBegun();
-    if (end instanceof WorkEnd.Failed failed) {
-      throw RunOnce.<E>ofWork(failed.failure());
-    } else if (end instanceof WorkEnd.CutOff cutOff) {
-      if (cutOff.thrown().isPresent()) {
-        throw RunOnce.<E>ofWork(cutOff.thrown().get());
+    switch (end) {
+      case WorkEnd.Returned(), WorkEnd.Postponed _ -> record(hold);
+      case WorkEnd.Failed failed -> throw RunOnce.<E>ofWork(failed.failure());
+      case WorkEnd.CutOff cutOff -> {
+        if (cutOff.thrown().isPresent()) {
+          throw RunOnce.<E>ofWork(cutOff.thrown().get());
+        }
+        Thread.interrupted(); // The exception stands for it.
+        throw new InterruptedException(
+            "the work was interrupted, and does not count: " + Printable.of(name));
       }
-      Thread.interrupted(); // The exception stands for it.
-      throw new InterruptedException(
-          "the work was interrupted, and does not count: " + Printable.of(name));
     }
-    record(hold);
     return true;
   }
 

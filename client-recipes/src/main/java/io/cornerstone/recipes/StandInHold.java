@@ -69,13 +69,13 @@ final class StandInHold implements Hold {
   }
 
   private static OpResult resultOf(Op op) {
-    if (op instanceof Op.Put) {
-      return new OpResult.Put(new PutResult(Header.NONE, Optional.empty()));
-    } else if (op instanceof Op.Delete) {
-      return new OpResult.Delete(new DeleteResult(Header.NONE, 0, List.of()));
-    }
-    throw new UnsupportedOperationException(
-        "a stand-in has no keys to read or compare; test this with @WithCluster or @AutoConfigureTestCluster");
+    return switch (op) {
+      case Op.Put _ -> new OpResult.Put(new PutResult(Header.NONE, Optional.empty()));
+      case Op.Delete _ -> new OpResult.Delete(new DeleteResult(Header.NONE, 0, List.of()));
+      case Op.Get _, Op.Nested _ ->
+          throw new UnsupportedOperationException(
+              "a stand-in has no keys to read or compare; test this with @WithCluster or @AutoConfigureTestCluster");
+    };
   }
 
   /** Refuses what a cluster would. */
@@ -93,8 +93,11 @@ final class StandInHold implements Hold {
   }
 
   private static boolean changes(Op op, Bytes key) {
-    return (op instanceof Op.Put put && put.key().equals(key))
-        || (op instanceof Op.Delete delete && delete.range().contains(key));
+    return switch (op) {
+      case Op.Put put -> put.key().equals(key);
+      case Op.Delete delete -> delete.range().contains(key);
+      case Op.Get _, Op.Nested _ -> false;
+    };
   }
 
   private static void refuseIf(boolean isWrong, EtcdError error) {

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -68,7 +68,7 @@ final class Cohort implements Contention<Hold> {
   private final Acquirer<OwnedKey> cluster;
   private final Duration turnMax;
   private final SerialExecutor steps;
-  private final Set<Waiter<?>> waiters = new LinkedHashSet<>(); // Oldest first.
+  private final SequencedSet<Waiter<?>> waiters = new LinkedHashSet<>(); // Oldest first.
 
   private State state = State.IDLE;
   private @Nullable CompletableFuture<OwnedKey> request; // While ACQUIRING.
@@ -215,7 +215,7 @@ final class Cohort implements Contention<Hold> {
   }
 
   private Waiter<?> nextWaiter() {
-    Waiter<?> oldest = waiters.iterator().next();
+    Waiter<?> oldest = waiters.getFirst();
     waiters.remove(oldest);
     return oldest;
   }

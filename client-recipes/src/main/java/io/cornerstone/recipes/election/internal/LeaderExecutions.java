@@ -219,15 +219,18 @@ final class LeaderExecutions {
   }
 
   private static void logBadEnd(String name, LeaderLoop.Term term, WorkEnd end) {
-    if (end instanceof WorkEnd.Failed failed) {
-      failed.context().run(() -> logFailure(name, failed.failure()));
-    } else if (end instanceof WorkEnd.CutOff cutOff) {
-      String reason =
-          cutOff.holdLoss().isPresent()
-              ? "it is no longer certain"
-              : term.isLoopOver() ? "it is closed" : "its task was interrupted";
-      String fault = cutOff.fault().map(e -> "; it threw " + Failures.describe(e)).orElse("");
-      LOG.info("this instance gives up the leadership of {}: {}{}", name, reason, fault);
+    switch (end) {
+      case WorkEnd.Returned(), WorkEnd.Postponed _ -> {}
+      case WorkEnd.Failed(var failure, var context, _) ->
+          context.run(() -> logFailure(name, failure));
+      case WorkEnd.CutOff cutOff -> {
+        String reason =
+            cutOff.holdLoss().isPresent()
+                ? "it is no longer certain"
+                : term.isLoopOver() ? "it is closed" : "its task was interrupted";
+        String fault = cutOff.fault().map(e -> "; it threw " + Failures.describe(e)).orElse("");
+        LOG.info("this instance gives up the leadership of {}: {}{}", name, reason, fault);
+      }
     }
   }
 

@@ -106,24 +106,24 @@ public final class PeriodicRuns implements LeaderWork.Code {
       }
     });
     WorkEnd end = task.runHere(() -> job.run(CoordinatedHold.of(client, leadership)));
-    if (end instanceof WorkEnd.Failed failed) {
-      failed
-          .context()
-          .run(() ->
-              LOG.error(
-                  "the periodic job {} failed; this instance resigns", name, failed.failure()));
-    } else if (end instanceof WorkEnd.CutOff cutOff && isRepeated(loop)) {
-      LOG.warn(
-          "a run of the periodic job {} was cut off, and is left to the next leader",
-          name,
-          cutOff.fault().orElse(null));
-      Blocking.awaitEnd(client, markDue(leadership, lease));
-    } else if (end instanceof WorkEnd.CutOff cutOff) {
-      LOG.warn(
-          "a run of the periodic job {} was cut off, and is not repeated before its next period;"
-              + " use Coordinator.schedule for a job whose runs must not be lost",
-          name,
-          cutOff.fault().orElse(null));
+    switch (end) {
+      case WorkEnd.Returned(), WorkEnd.Postponed _ -> {}
+      case WorkEnd.Failed(var failure, var context, _) ->
+          context.run(
+              () -> LOG.error("the periodic job {} failed; this instance resigns", name, failure));
+      case WorkEnd.CutOff cutOff when isRepeated(loop) -> {
+        LOG.warn(
+            "a run of the periodic job {} was cut off, and is left to the next leader",
+            name,
+            cutOff.fault().orElse(null));
+        Blocking.awaitEnd(client, markDue(leadership, lease));
+      }
+      case WorkEnd.CutOff cutOff ->
+          LOG.warn(
+              "a run of the periodic job {} was cut off, and is not repeated before its next period;"
+                  + " use Coordinator.schedule for a job whose runs must not be lost",
+              name,
+              cutOff.fault().orElse(null));
     }
     return end instanceof WorkEnd.Returned;
   }

@@ -112,14 +112,18 @@ public final class Subscription<T> implements Registration, Topic.Subscriber<T> 
     if (isClosed) {
       return;
     }
-    if (end instanceof WatchEnd.Compacted gap) {
-      LOG.warn("messages of topic {} may have been missed: {}", name, end);
-      read(now -> bridge(gap, now));
-    } else if (end instanceof WatchEnd.Refused refusal && refusal.isHistoryChange()) {
-      LOG.warn("messages of topic {} may have been missed: {}", name, end);
-      read(this::resume);
-    } else if (end instanceof WatchEnd.Refused refusal) {
-      phase.put(refusals.retry(refusal.reason(), () -> read(this::resume)));
+    switch (end) {
+      case WatchEnd.Compacted gap -> {
+        LOG.warn("messages of topic {} may have been missed: {}", name, end);
+        read(now -> bridge(gap, now));
+      }
+      case WatchEnd.Refused refusal when refusal.isHistoryChange() -> {
+        LOG.warn("messages of topic {} may have been missed: {}", name, end);
+        read(this::resume);
+      }
+      case WatchEnd.Refused(var reason, _) ->
+          phase.put(refusals.retry(reason, () -> read(this::resume)));
+      case WatchEnd.Closed() -> {}
     }
   }
 

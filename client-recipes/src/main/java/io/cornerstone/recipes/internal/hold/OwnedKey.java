@@ -248,6 +248,7 @@ public class OwnedKey extends AbstractHold {
   /** The work of the calling thread is neither stopped nor awaited. */
   private CompletableFuture<ReleaseOutcome> stopAndDelete(@Nullable JointDeletion joint) {
     State before = state();
+    // No pattern switch, since linking one would slow down the first lock of a process.
     if (before instanceof Released released) {
       JointDeletion.skip(joint);
       return ParkingFuture.completedFuture(released.outcome());

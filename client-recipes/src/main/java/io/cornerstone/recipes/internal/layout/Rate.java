@@ -30,7 +30,7 @@ public record Rate(int permits, Duration period, int burst) {
 
   /** The time that one permit costs, rounded up. */
   public long intervalNanos() {
-    return (period.toNanos() + permits - 1) / permits;
+    return Math.ceilDiv(period.toNanos(), permits);
   }
 
   /** The time that a burst costs. */

@@ -3,7 +3,7 @@ package io.cornerstone.recipes.internal.plumbing;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.cornerstone.internal.environment.ParkingFuture;
 import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FairGate {
   @GuardedBy("this")
-  private final Set<CompletableFuture<Boolean>> waiting = new LinkedHashSet<>();
+  private final SequencedSet<CompletableFuture<Boolean>> waiting = new LinkedHashSet<>();
 
   @GuardedBy("this")
   private int room;
@@ -55,7 +55,7 @@ public final class FairGate {
       room++;
       return null;
     }
-    CompletableFuture<Boolean> first = waiting.iterator().next();
+    CompletableFuture<Boolean> first = waiting.getFirst();
     waiting.remove(first);
     return first;
   }

@@ -16,12 +16,32 @@ public sealed interface Outcome<T> {
   @Nullable IndeterminateException doubt();
 
   /** The last attempt has a response. With a doubt, that may show the effect of an earlier one. */
-  record Answered<T>(T response, @Nullable IndeterminateException doubt) implements Outcome<T> {}
+  record Answered<T>(T response, @Nullable IndeterminateException doubt) implements Outcome<T> {
+    @Override
+    public void accept(Consumer<? super T> onResponse, Consumer<Throwable> onFailure) {
+      onResponse.accept(response);
+    }
+
+    @Override
+    public Outcome<T> after(IndeterminateException earlier) {
+      return new Answered<>(response, earlier);
+    }
+  }
 
   /** No attempt has a response. */
   sealed interface Failed<T> extends Outcome<T> {
     /** The failure of the last attempt. */
     Throwable cause();
+
+    @Override
+    default void accept(Consumer<? super T> onResponse, Consumer<Throwable> onFailure) {
+      onFailure.accept(cause());
+    }
+
+    @Override
+    default Outcome<T> after(IndeterminateException earlier) {
+      return new Unknown<>(cause(), earlier);
+    }
   }
 
   /** No attempt has had an effect. */
@@ -36,20 +56,10 @@ public sealed interface Outcome<T> {
   record Unknown<T>(Throwable cause, IndeterminateException doubt) implements Failed<T> {}
 
   /** Passes the response, or the failure of the last attempt. */
-  default void accept(Consumer<? super T> onResponse, Consumer<Throwable> onFailure) {
-    if (this instanceof Answered<T> answered) {
-      onResponse.accept(answered.response());
-    } else {
-      onFailure.accept(((Failed<T>) this).cause());
-    }
-  }
+  void accept(Consumer<? super T> onResponse, Consumer<Throwable> onFailure);
 
   /** Returns the outcome as it is after an earlier attempt that may have taken effect. */
-  default Outcome<T> after(IndeterminateException earlier) {
-    return this instanceof Answered<T> answered
-        ? new Answered<>(answered.response(), earlier)
-        : new Unknown<>(((Failed<T>) this).cause(), earlier);
-  }
+  Outcome<T> after(IndeterminateException earlier);
 
   /** A future with the response, or with the failure of the last attempt. */
   default CompletableFuture<T> toFuture() {

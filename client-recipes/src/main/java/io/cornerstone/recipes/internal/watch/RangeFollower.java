@@ -287,11 +287,12 @@ public final class RangeFollower implements Registration {
         }
         revision = event.modRevision();
         listener.onChanged(event.key());
-        if (event instanceof WatchEvent.Put put) {
-          keys.put(put.key(), put.kv());
-        } else {
-          keys.remove(event.key());
-          listener.onDeleted(revision);
+        switch (event) {
+          case WatchEvent.Put put -> keys.put(put.key(), put.kv());
+          case WatchEvent.Delete _ -> {
+            keys.remove(event.key());
+            listener.onDeleted(revision);
+          }
         }
       }
       report(revision);

@@ -94,21 +94,22 @@ public final class Attempts {
    * counts, because it may be the cause: it can have paused its process or used up its memory.
    */
   public Sequel after(long attempt, WorkEnd end) {
-    if (end instanceof WorkEnd.Returned) {
-      return Sequel.DONE;
-    } else if (end instanceof WorkEnd.Postponed) {
-      return Sequel.POSTPONED;
-    } else if (end instanceof WorkEnd.CutOff cutOff
-        && (!cutOff.hasBegun() || cutOff.isShutdown())) {
-      return Sequel.UNCOUNTED;
-    }
-    return isLast(attempt, failureOf(end)) ? Sequel.GIVE_UP : Sequel.RETRY;
+    return switch (end) {
+      case WorkEnd.Returned() -> Sequel.DONE;
+      case WorkEnd.Postponed _ -> Sequel.POSTPONED;
+      case WorkEnd.CutOff cutOff when !cutOff.hasBegun() || cutOff.isShutdown() -> Sequel.UNCOUNTED;
+      case WorkEnd.Failed _, WorkEnd.CutOff _ ->
+          isLast(attempt, failureOf(end)) ? Sequel.GIVE_UP : Sequel.RETRY;
+    };
   }
 
   /** Returns the error to store for an attempt whose sequel is a retry or the end of all. */
   public static Throwable failureOf(WorkEnd end) {
-    return end instanceof WorkEnd.Failed failed
-        ? failed.failure()
-        : ((WorkEnd.CutOff) end).holdLoss().orElseThrow();
+    return switch (end) {
+      case WorkEnd.Failed failed -> failed.failure();
+      case WorkEnd.CutOff cutOff -> cutOff.holdLoss().orElseThrow();
+      case WorkEnd.Returned(), WorkEnd.Postponed _ ->
+          throw new IllegalArgumentException("the attempt has not failed: " + end);
+    };
   }
 }

@@ -35,17 +35,18 @@ final class WorkMeter {
 
   /** Counts the run. Only the first call has an effect. */
   void count(WorkEnd end) {
-    if (start == null
-        || !hasCounted.compareAndSet(false, true)
-        || end instanceof WorkEnd.Postponed) {
+    if (start == null || !hasCounted.compareAndSet(false, true)) {
       return;
     }
     String kind = start.id().kind().recipe().label();
     Duration took = Duration.ofNanos(start.environment().nanos() - start.nanos());
-    if (!(end instanceof WorkEnd.CutOff cutOff)) {
-      start.observer().handlerEnded(kind, start.id().name(), took, end instanceof WorkEnd.Failed);
-    } else if (cutOff.hasBegun()) {
-      start.observer().handlerCutOff(kind, start.id().name(), took);
+    String name = start.id().name();
+    switch (end) {
+      case WorkEnd.Returned() -> start.observer().handlerEnded(kind, name, took, false);
+      case WorkEnd.Failed _ -> start.observer().handlerEnded(kind, name, took, true);
+      case WorkEnd.CutOff cutOff when cutOff.hasBegun() ->
+          start.observer().handlerCutOff(kind, name, took);
+      case WorkEnd.CutOff _, WorkEnd.Postponed _ -> {}
     }
   }
 }

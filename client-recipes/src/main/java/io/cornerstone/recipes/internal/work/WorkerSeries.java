@@ -5,6 +5,7 @@ import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.recipes.internal.context.WorkContext;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ public final class WorkerSeries {
   private int free;
 
   @GuardedBy("this")
-  private final Set<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
+  private final SequencedSet<CompletableFuture<Void>> waiting = new LinkedHashSet<>();
 
   @GuardedBy("this")
   private final Set<Lanes<?>> unfinished = new LinkedHashSet<>();
@@ -98,7 +99,7 @@ public final class WorkerSeries {
       free++;
       return null;
     }
-    CompletableFuture<Void> first = waiting.iterator().next();
+    CompletableFuture<Void> first = waiting.getFirst();
     waiting.remove(first);
     return first;
   }

@@ -238,11 +238,10 @@ final class Job {
     }
     state = State.IDLE;
     delay.put(() -> {});
-    if (plan instanceof Write write) {
-      send(write);
-    } else {
-      Optional<Instant> until = ((Wait) plan).until();
-      alarm.put(until.map(time -> shared.alarms().at(time, this::advance)).orElse(() -> {}));
+    switch (plan) {
+      case Write write -> send(write);
+      case Wait(var until) ->
+          alarm.put(until.map(time -> shared.alarms().at(time, this::advance)).orElse(() -> {}));
     }
   }
 

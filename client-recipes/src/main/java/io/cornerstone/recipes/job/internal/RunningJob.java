@@ -303,17 +303,17 @@ final class RunningJob implements JobRun {
   }
 
   private static Result resultOf(WorkEnd end) {
-    if (end instanceof WorkEnd.Failed failed) {
-      Throwable failure = failed.failure();
-      return failed.isTimeout()
-          ? timedOut(failure)
-          : new Result(
-              Outcome.FAILED, Failures.describe(failure), failure, failed.context(), false);
-    } else if (end instanceof WorkEnd.CutOff cutOff) {
-      String detail = detailOf(cutOff);
-      return cutOff.isShutdown() ? Result.ofShutdown(detail) : new Result(Outcome.CUT_OFF, detail);
-    }
-    return new Result(Outcome.SUCCEEDED, "");
+    return switch (end) {
+      case WorkEnd.Returned(), WorkEnd.Postponed _ -> new Result(Outcome.SUCCEEDED, "");
+      case WorkEnd.Failed(var failure, var context, boolean isTimeout) ->
+          isTimeout
+              ? timedOut(failure)
+              : new Result(Outcome.FAILED, Failures.describe(failure), failure, context, false);
+      case WorkEnd.CutOff cutOff -> {
+        String detail = detailOf(cutOff);
+        yield cutOff.isShutdown() ? Result.ofShutdown(detail) : new Result(Outcome.CUT_OFF, detail);
+      }
+    };
   }
 
   private static String detailOf(WorkEnd.CutOff end) {

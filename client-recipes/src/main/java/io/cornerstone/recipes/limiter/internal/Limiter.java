@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -85,7 +86,7 @@ public final class Limiter {
   private final SerialExecutor steps;
   private final SharedClock clock;
   private final Reservations reservations;
-  private final Set<Waiter> waiters = new LinkedHashSet<>();
+  private final SequencedSet<Waiter> waiters = new LinkedHashSet<>();
   private final Slot timer = new Slot();
 
   private Rate rate;
@@ -228,7 +229,7 @@ public final class Limiter {
     stockFromNanos = Math.max(stockFromNanos, now - rate.burstNanos() - LATENESS_NANOS);
     timer.put(() -> {});
     while (!waiters.isEmpty()) {
-      Waiter first = waiters.iterator().next();
+      Waiter first = waiters.getFirst();
       long due = stockFromNanos + first.permits() * rate.intervalNanos();
       if (due > stockUntilNanos) {
         if (!isReserving) {
@@ -315,12 +316,12 @@ public final class Limiter {
    * that does not give way.
    */
   private long dueForReserving(long start, long end, long now) {
-    boolean canGiveWay = waiters.iterator().next().deadline().leftNanos() / 2 > end - now;
+    boolean canGiveWay = waiters.getFirst().deadline().leftNanos() / 2 > end - now;
     return Math.max(start + rate.intervalNanos(), canGiveWay ? Math.min(end, plannedEndNanos) : 0);
   }
 
   private long horizonNanos() {
-    Deadline oldest = waiters.iterator().next().deadline();
+    Deadline oldest = waiters.getFirst().deadline();
     long waitedNanos = oldest.environment().nanos() - oldest.startNanos();
     return HORIZON_NANOS + reservations.leadNanos() + waitedNanos / HORIZON_GROWTH_DIVISOR;
   }

@@ -126,9 +126,10 @@ record PartitionStore(
     if (outcome.doubt() != null) {
       throw outcome.doubt();
     }
-    throw outcome instanceof Outcome.Failed<TxnResult> failed
-        ? Blocking.unchecked(failed.cause())
-        : notSaved(hold);
+    throw switch (outcome) {
+      case Outcome.Answered<TxnResult> _ -> notSaved(hold);
+      case Outcome.Failed<TxnResult> failed -> Blocking.unchecked(failed.cause());
+    };
   }
 
   private HoldLostException notSaved(OwnedPartition hold) {

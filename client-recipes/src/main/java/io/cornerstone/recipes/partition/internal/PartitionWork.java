@@ -188,9 +188,16 @@ public final class PartitionWork {
     }
 
     private void log(WorkEnd end, Duration pause) {
-      if (end instanceof WorkEnd.Failed failed) {
-        failed.context().run(() -> logFailure(failed.failure(), pause));
-      } else if (end instanceof WorkEnd.CutOff cutOff && cutOff.fault().isPresent()) {
+      switch (end) {
+        case WorkEnd.Returned(), WorkEnd.Postponed _ -> {}
+        case WorkEnd.Failed(var failure, var context, _) ->
+            context.run(() -> logFailure(failure, pause));
+        case WorkEnd.CutOff cutOff -> logCutOff(cutOff);
+      }
+    }
+
+    private void logCutOff(WorkEnd.CutOff cutOff) {
+      if (cutOff.fault().isPresent()) {
         if (tasks.isClosing()) {
           LOG.info(
               "partition {} of {} has thrown during the shutdown: {}",
@@ -200,8 +207,7 @@ public final class PartitionWork {
         } else {
           LogContext.ofThisThread().run(() -> logFailedStop(cutOff.fault().get()));
         }
-      } else if (end instanceof WorkEnd.CutOff cutOff
-          && cutOff.cause() != WorkEnd.Cause.INTERRUPTED
+      } else if (cutOff.cause() != WorkEnd.Cause.INTERRUPTED
           && !partition.isEnding()
           && !tasks.isClosing()) {
         LOG.info("partition {} of {} pauses: its hold is not certain", partition.partition(), name);

@@ -140,11 +140,12 @@ final class TimerUpdate {
   }
 
   private void ended(Outcome<TxnResult> outcome, Consumer<Outcome.Answered<TxnResult>> next) {
-    if (outcome instanceof Outcome.Answered<TxnResult> answered) {
-      next.accept(answered);
-    } else if (outcome instanceof Outcome.Failed<TxnResult> failed) {
-      Throwable doubt = failed.doubt();
-      result.completeExceptionally(doubt == null ? failed.cause() : doubt);
+    switch (outcome) {
+      case Outcome.Answered<TxnResult> answered -> next.accept(answered);
+      case Outcome.Failed<TxnResult> failed -> {
+        Throwable doubt = failed.doubt();
+        result.completeExceptionally(doubt == null ? failed.cause() : doubt);
+      }
     }
   }
 }

@@ -219,10 +219,12 @@ public final class TimerWorker {
 
     private CompletableFuture<?> ended(TimerState claimed, WorkEnd end, Runnable takeNext) {
       Attempts.Sequel sequel = attempts.after(attempt, end);
-      if (end instanceof WorkEnd.Failed failed) {
-        failed.context().run(() -> log(claimed, failed.failure()));
-      } else if (end instanceof WorkEnd.CutOff && sequel != Attempts.Sequel.UNCOUNTED) {
-        LOG.info("a timer was lost while it ran: timers={}, key={}", keys.name(), timer.key());
+      switch (end) {
+        case WorkEnd.Failed(var failure, var context, _) ->
+            context.run(() -> log(claimed, failure));
+        case WorkEnd.CutOff _ when sequel != Attempts.Sequel.UNCOUNTED ->
+            LOG.info("a timer was lost while it ran: timers={}, key={}", keys.name(), timer.key());
+        case WorkEnd.Returned(), WorkEnd.Postponed _, WorkEnd.CutOff _ -> {}
       }
       if (sequel == Attempts.Sequel.RETRY || sequel == Attempts.Sequel.GIVE_UP) {
         item().reportFailure();

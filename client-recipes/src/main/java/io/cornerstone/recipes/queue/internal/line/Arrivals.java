@@ -72,22 +72,27 @@ final class Arrivals {
     long returned = 0;
     for (WatchEvent event : transaction) {
       Bytes key = event.key();
-      if (event instanceof WatchEvent.Put put) {
-        if (key.startsWith(layout.taken())) {
-          added -= put.kv().version() == 1 && ItemIds.isId(put.kv().value().utf8()) ? 1 : 0;
-        } else if (key.startsWith(ready)) {
-          // A write on its own is a late report, which frees an item that was left as a suspect.
-          boolean isNews = put.kv().version() == 1 || transaction.size() == 1;
-          added += isNews && layout.isItem(put.kv()) ? 1 : 0;
-        } else if (key.startsWith(later) && layout.isItem(put.kv())) {
-          delay(key);
+      switch (event) {
+        case WatchEvent.Put put -> {
+          if (key.startsWith(layout.taken())) {
+            added -= put.kv().version() == 1 && ItemIds.isId(put.kv().value().utf8()) ? 1 : 0;
+          } else if (key.startsWith(ready)) {
+            // A write on its own is a late report, which frees an item that was left as a suspect.
+            boolean isNews = put.kv().version() == 1 || transaction.size() == 1;
+            added += isNews && layout.isItem(put.kv()) ? 1 : 0;
+          } else if (key.startsWith(later) && layout.isItem(put.kv())) {
+            delay(key);
+          }
         }
-      } else if (key.startsWith(layout.taken())) {
-        returned++;
-      } else if (key.startsWith(ready)) {
-        returned--;
-      } else {
-        delayed.remove(key);
+        case WatchEvent.Delete _ -> {
+          if (key.startsWith(layout.taken())) {
+            returned++;
+          } else if (key.startsWith(ready)) {
+            returned--;
+          } else {
+            delayed.remove(key);
+          }
+        }
       }
     }
     free = Math.max(0, free + added + Math.max(0, returned));

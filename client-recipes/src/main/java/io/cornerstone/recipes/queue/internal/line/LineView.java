@@ -99,12 +99,17 @@ public final class LineView {
       if (event.modRevision() <= revision || !key.startsWith(folder)) {
         continue;
       }
-      if (!(event instanceof WatchEvent.Put put)) {
-        isRemoved |= key.equals(own);
-        behind.remove(key);
-        ahead.removeIf(kv -> kv.key().equals(key));
-      } else if (put.kv().version() == 1 && isConsumer(put.kv())) {
-        behind.add(key);
+      switch (event) {
+        case WatchEvent.Delete _ -> {
+          isRemoved |= key.equals(own);
+          behind.remove(key);
+          ahead.removeIf(kv -> kv.key().equals(key));
+        }
+        case WatchEvent.Put put -> {
+          if (put.kv().version() == 1 && isConsumer(put.kv())) {
+            behind.add(key);
+          }
+        }
       }
     }
   }

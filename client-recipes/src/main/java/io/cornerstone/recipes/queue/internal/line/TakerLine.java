@@ -363,11 +363,12 @@ public final class TakerLine implements LinePlace.Listener {
     }
     Items items = new Items(arrivals.free(), Math.min(freeSinceMillis, arrivals.dueMillis()));
     Turn turn = TurnRule.next(place.view().rank(), items, now, isWokenByClock);
-    if (turn instanceof Turn.At later) {
-      setTimer(later.millis());
-    } else {
-      isOverdue = turn instanceof Turn.Overdue;
-      listener.onTurn();
+    switch (turn) {
+      case Turn.At(long millis) -> setTimer(millis);
+      case Turn.Now(), Turn.Overdue() -> {
+        isOverdue = turn instanceof Turn.Overdue;
+        listener.onTurn();
+      }
     }
   }
 

@@ -406,21 +406,24 @@ public final class Producer {
 
   private void written(PutBatch batch, TxnResult answer, @Nullable IndeterminateException doubt) {
     spec.recent().note(answer.revision());
-    Effect effect = batch.effect(answer);
-    if (effect instanceof Effect.Stored stored) {
-      writer = stored.next();
-      debt = Math.max(0, debt - 1);
-      for (int i = 0; i < sent.size(); i++) {
-        complete(sent.get(i), Optional.of(batch.id(i)));
+    switch (batch.effect(answer)) {
+      case Effect.Stored(var next) -> {
+        writer = next;
+        debt = Math.max(0, debt - 1);
+        for (int i = 0; i < sent.size(); i++) {
+          complete(sent.get(i), Optional.of(batch.id(i)));
+        }
+        leaveLine(); // The next room is for another producer.
       }
-      leaveLine(); // The next room is for another producer.
-    } else if (effect instanceof Effect.Conflict conflict) {
-      writer = conflict.next();
-      debt += batch.seen().isGuess() ? DEBT_PER_CONFLICT : 0;
-    } else {
-      writer = null;
-      if (doubt != null) {
-        fail(notResent(), doubt);
+      case Effect.Conflict(var next) -> {
+        writer = next;
+        debt += batch.seen().isGuess() ? DEBT_PER_CONFLICT : 0;
+      }
+      case Effect.WriterGone() -> {
+        writer = null;
+        if (doubt != null) {
+          fail(notResent(), doubt);
+        }
       }
     }
     next();

@@ -78,7 +78,7 @@ public record ClaimChain(
   }
 
   private int middle(int first, int end) {
-    int blocks = (end - first + slots.size() - 1) / slots.size();
+    int blocks = Math.ceilDiv(end - first, slots.size());
     return first + blocks / 2 * slots.size();
   }
 

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,7 +56,7 @@ public final class Takers<T> implements TakerLine.Listener {
   private final Claims<T> claims;
   private final StaleKeyCleaner staleKeys;
   private final Supplier<Registration> keepOpen;
-  private final Set<Caller<?>> callers = new LinkedHashSet<>();
+  private final SequencedSet<Caller<?>> callers = new LinkedHashSet<>();
   private final List<Registration> sessionWait = new ArrayList<>();
   private final CompletableFuture<Void> closed = new ParkingFuture<>();
 
@@ -206,8 +207,8 @@ public final class Takers<T> implements TakerLine.Listener {
   /** Chooses the next state. No request is under way. */
   private void advance() {
     endSessionWait();
-    while (!callers.isEmpty() && callers.iterator().next().result.isDone()) {
-      callers.remove(callers.iterator().next()); // Its own step may come later.
+    while (!callers.isEmpty() && callers.getFirst().result.isDone()) {
+      callers.removeFirst(); // Its own step may come later.
     }
     Session session = callers.isEmpty() ? null : sessions.current().orElse(null);
     if (line != null && line.session() != session) {
@@ -307,24 +308,27 @@ public final class Takers<T> implements TakerLine.Listener {
       ClaimResult<T> result,
       CompletableFuture<Void> attempt) {
     hasLostRace = result instanceof ClaimResult.Claimed<T> claim && claim.items().isEmpty();
-    if (result instanceof ClaimResult.Claimed<T> claimed) {
-      boolean overlaps = delivered.stream().anyMatch(TakenItem::isInProgress);
-      claimed.items().forEach(this::keepUntilEnd);
-      var _ = handOut(claimed.items()).whenComplete((done, failure) -> attempt.complete(null));
-      if (!claimed.items().isEmpty()) {
-        won(claimed, overlaps);
+    switch (result) {
+      case ClaimResult.Claimed<T> claimed -> {
+        boolean overlaps = delivered.stream().anyMatch(TakenItem::isInProgress);
+        claimed.items().forEach(this::keepUntilEnd);
+        var _ = handOut(claimed.items()).whenComplete((done, failure) -> attempt.complete(null));
+        if (!claimed.items().isEmpty()) {
+          won(claimed, overlaps);
+        }
+        advance();
       }
-      advance();
-      return;
-    }
-    attempt.complete(null);
-    if (result instanceof ClaimResult.Empty<T> empty) {
-      present.forEach(caller -> give(caller, List.of()));
-      callers.forEach(caller -> caller.whenNoItem.run());
-      await(session, empty.read());
-    } else if (result instanceof ClaimResult.Failed<T> failed) {
-      failed(session, failed.cause());
-      advance();
+      case ClaimResult.Empty<T>(var read) -> {
+        attempt.complete(null);
+        present.forEach(caller -> give(caller, List.of()));
+        callers.forEach(caller -> caller.whenNoItem.run());
+        await(session, read);
+      }
+      case ClaimResult.Failed<T>(var cause) -> {
+        attempt.complete(null);
+        failed(session, cause);
+        advance();
+      }
     }
   }
 
@@ -366,7 +370,7 @@ public final class Takers<T> implements TakerLine.Listener {
     List<CompletableFuture<Void>> handed = new ArrayList<>();
     int next = 0;
     while (next < items.size() && !callers.isEmpty()) {
-      Caller<?> caller = callers.iterator().next();
+      Caller<?> caller = callers.getFirst();
       int end = caller.result.isDone() ? next : Math.min(items.size(), next + caller.count);
       handed.add(give(caller, items.subList(next, end)));
       next = end;

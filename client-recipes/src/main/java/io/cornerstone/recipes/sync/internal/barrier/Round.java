@@ -234,19 +234,17 @@ public final class Round {
   }
 
   private void proceed(Standing standing) {
-    if (standing instanceof Inside inside) {
-      admit(inside);
-    } else if (standing instanceof Complete count) {
-      whileGathering(key.putMark(count), this::proceed);
-    } else if (standing == Outside.COUNT_AGAIN) {
-      whileGathering(key.count(members), this::proceed);
-    } else if (standing == Outside.TOO_FEW) {
-      long createdAt = key.createdAt();
-      whileGathering(
-          markWatch.await(createdAt, mark -> mark > createdAt),
-          mark -> whileGathering(key.confirm(mark), this::proceed));
-    } else {
-      failWithoutKey();
+    switch (standing) {
+      case Inside inside -> admit(inside);
+      case Complete count -> whileGathering(key.putMark(count), this::proceed);
+      case Outside.COUNT_AGAIN -> whileGathering(key.count(members), this::proceed);
+      case Outside.TOO_FEW -> {
+        long createdAt = key.createdAt();
+        whileGathering(
+            markWatch.await(createdAt, mark -> mark > createdAt),
+            mark -> whileGathering(key.confirm(mark), this::proceed));
+      }
+      case Outside.KEY_GONE -> failWithoutKey();
     }
   }
 
