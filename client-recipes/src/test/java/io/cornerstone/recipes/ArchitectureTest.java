@@ -83,13 +83,11 @@ class ArchitectureTest {
           "queue.internal",
           List.of(Delivery.class, QueueCounts.class, QueueOptions.class),
           "internal.coordinator",
-          List.of(
-              CoordinatedHold.class,
-              CoordinatedQueue.Handler.class,
-              CoordinatorOptions.class,
-              JobOptions.class,
-              JobRun.class,
-              PartitionHold.Conversion.class),
+          List.of(CoordinatedHold.class, CoordinatedQueue.Handler.class, CoordinatorOptions.class),
+          "job.internal",
+          List.of(JobOptions.class, JobRun.class),
+          "partition.internal",
+          List.of(PartitionHold.Conversion.class),
           "internal.layout.schedule",
           List.of(Schedule.class));
 

@@ -166,7 +166,7 @@ public final class Survey {
     return ids;
   }
 
-  /** Whether the addresses lead to this cluster. */
+  /** Whether the addresses lead to this cluster. A mutation of {@code Binding} calls it too. */
   public boolean reaches(long clusterId) {
     return reached().stream().anyMatch(other -> other.clusterId() == clusterId);
   }

@@ -1,4 +1,7 @@
-/** The stored values of a scheduled job, and the view that is read from them. Pure. */
+/**
+ * The stored values of a scheduled job. {@code JobState} decides each change, and {@code JobView}
+ * is what users and tools read from them. Pure.
+ */
 @NullMarked
 package io.cornerstone.recipes.job.internal.layout;
 

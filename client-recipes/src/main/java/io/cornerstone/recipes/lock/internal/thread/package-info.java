@@ -1,4 +1,7 @@
-/** Locks of the cluster that belong to a thread, and are reentrant. Not API. */
+/**
+ * Locks of the cluster that belong to a thread, and are reentrant. {@code ThreadLock} lets the
+ * threads of a process contend, and {@code LockOwners} knows which of them hold. Not API.
+ */
 @NullMarked
 package io.cornerstone.recipes.lock.internal.thread;
 

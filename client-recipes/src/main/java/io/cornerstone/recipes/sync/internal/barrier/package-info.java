@@ -1,4 +1,7 @@
-/** The wait at a barrier, and the rounds of a double barrier. Not API. */
+/**
+ * The wait at a barrier, and the rounds of a double barrier. {@code Round} has all that one member
+ * does between entering and leaving. Not API.
+ */
 @NullMarked
 package io.cornerstone.recipes.sync.internal.barrier;
 
