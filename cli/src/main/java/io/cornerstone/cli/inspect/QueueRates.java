@@ -12,8 +12,8 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /**
@@ -45,7 +45,7 @@ public final class QueueRates {
   }
 
   /** The queues that were active or shown last. */
-  private final Map<String, Deque<Second>> queues = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<String, Deque<Second>> queues = new LinkedHashMap<>(16, 0.75f, true);
 
   private Instant start; // All events since then are counted.
 
@@ -71,11 +71,14 @@ public final class QueueRates {
       }
     }
     for (WatchEvent event : events) {
-      if (event instanceof WatchEvent.Put put && put.isCreate()) {
-        queueOf(event, ItemPart.BODY).ifPresent(queue -> second(queue, now).put++);
-        queueOf(event, ItemPart.DEAD).ifPresent(queue -> second(queue, now).dead++);
-      } else if (event instanceof WatchEvent.Delete && acks.contains(event.modRevision())) {
-        queueOf(event, ItemPart.BODY).ifPresent(queue -> second(queue, now).done++);
+      switch (event) {
+        case WatchEvent.Put put when put.isCreate() -> {
+          queueOf(event, ItemPart.BODY).ifPresent(queue -> second(queue, now).put++);
+          queueOf(event, ItemPart.DEAD).ifPresent(queue -> second(queue, now).dead++);
+        }
+        case WatchEvent.Delete _ when acks.contains(event.modRevision()) ->
+            queueOf(event, ItemPart.BODY).ifPresent(queue -> second(queue, now).done++);
+        case WatchEvent.Put _, WatchEvent.Delete _ -> {}
       }
     }
   }
@@ -89,7 +92,7 @@ public final class QueueRates {
   private Second second(String queue, Instant now) {
     Deque<Second> seconds = queues.computeIfAbsent(queue, name -> new ArrayDeque<>());
     if (queues.size() > QUEUES_MAX) {
-      queues.remove(queues.keySet().iterator().next());
+      queues.pollFirstEntry();
     }
     if (seconds.isEmpty() || seconds.getLast().epochSecond != now.getEpochSecond()) {
       seconds.addLast(new Second(now.getEpochSecond()));

@@ -95,10 +95,9 @@ public final class Timeline {
     List<HandOver> added = new ArrayList<>();
     for (int i = 0; i < own.size(); i++) {
       WatchEvent event = own.get(i);
-      if (event instanceof WatchEvent.Put put) {
-        keep(put.kv());
-      } else {
-        keys.remove(event.key());
+      switch (event) {
+        case WatchEvent.Put put -> keep(put.kv());
+        case WatchEvent.Delete _ -> keys.remove(event.key());
       }
       if (i + 1 == own.size() || own.get(i + 1).modRevision() != event.modRevision()) {
         revision = Math.max(revision, event.modRevision());

@@ -17,17 +17,16 @@ final class WorkJson {
   private WorkJson() {}
 
   static void addTo(JsonObject json, Recipe recipe) {
-    if (recipe instanceof Recipe.Job job) {
-      json.add("job", job(job));
-    } else if (recipe instanceof Recipe.Partitions partitions) {
-      json.add("partitions", partitions(partitions));
-    } else if (recipe instanceof Recipe.Timers timers) {
-      json.add("timers", TimerJson.of(timers));
-    } else if (recipe instanceof Recipe.Limiter limiter) {
-      json.add("limiter", limiter(limiter));
-    } else if (recipe instanceof Recipe.Once once && once.completion().isPresent()) {
-      addText(json, "completedBy", once.completion().get().instance());
-      addTime(json, "completedAt", once.completion().map(OnceRecord::completed));
+    switch (recipe) {
+      case Recipe.Job job -> json.add("job", job(job));
+      case Recipe.Partitions partitions -> json.add("partitions", partitions(partitions));
+      case Recipe.Timers timers -> json.add("timers", TimerJson.of(timers));
+      case Recipe.Limiter limiter -> json.add("limiter", limiter(limiter));
+      case Recipe.Once once when once.completion().isPresent() -> {
+        addText(json, "completedBy", once.completion().get().instance());
+        addTime(json, "completedAt", once.completion().map(OnceRecord::completed));
+      }
+      case Recipe.Once _, Recipe.Line _, Recipe.Queue _ -> {}
     }
   }
 

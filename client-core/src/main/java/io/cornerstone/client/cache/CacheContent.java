@@ -131,10 +131,11 @@ final class CacheContent<V> {
       heldBack.add(new HeldEvent<>(event, values));
       if (event.modRevision() > revision) {
         awaitingDeletion.clear();
-      } else if (event instanceof WatchEvent.Put) {
-        awaitingDeletion.add(event.key());
       } else {
-        awaitingDeletion.remove(event.key());
+        switch (event) {
+          case WatchEvent.Put _ -> awaitingDeletion.add(event.key());
+          case WatchEvent.Delete _ -> awaitingDeletion.remove(event.key());
+        }
       }
     }
     applyHeldBack(changes);
@@ -150,24 +151,26 @@ final class CacheContent<V> {
     for (HeldEvent<V> held : heldBack) {
       WatchEvent event = held.event();
       isContradicted |= !follows(event, versions.get(event.key()));
-      if (event instanceof WatchEvent.Put put) {
-        put(put.kv(), held.values(), false, changes);
-      } else {
-        versions.remove(event.key());
-        change(event.key(), Optional.empty(), event.modRevision(), false, changes);
+      switch (event) {
+        case WatchEvent.Put put -> put(put.kv(), held.values(), false, changes);
+        case WatchEvent.Delete _ -> {
+          versions.remove(event.key());
+          change(event.key(), Optional.empty(), event.modRevision(), false, changes);
+        }
       }
     }
     heldBack.clear();
   }
 
   private static boolean follows(WatchEvent event, @Nullable Version before) {
-    if (!(event instanceof WatchEvent.Put put)) {
-      return before != null;
-    }
-    KeyValue kv = put.kv();
-    return before == null
-        ? kv.version() == 1
-        : kv.version() == before.number() + 1 && kv.createRevision() == before.createRevision();
+    return switch (event) {
+      case WatchEvent.Put(KeyValue kv, _, _) ->
+          before == null
+              ? kv.version() == 1
+              : kv.version() == before.number() + 1
+                  && kv.createRevision() == before.createRevision();
+      case WatchEvent.Delete _ -> before != null;
+    };
   }
 
   /** Whether an event since the last call did not follow the version of its key. */

@@ -211,26 +211,31 @@ final class Feed {
       Throwable cause = abandoned;
       if (cause != null) {
         listAgain(cause);
-      } else if (end instanceof WatchEnd.Compacted gap) {
-        listAgain(
-            new CompactedException(
-                StatusCode.OUT_OF_RANGE,
-                gap.nextRevision(),
-                "revision " + gap.nextRevision() + " is compacted"));
-      } else if (end instanceof WatchEnd.Refused refused && refused.isHistoryChange()) {
+        return;
+      }
+      switch (end) {
+        case WatchEnd.Compacted(long next, _) ->
+            listAgain(
+                new CompactedException(
+                    StatusCode.OUT_OF_RANGE, next, "revision " + next + " is compacted"));
+        case WatchEnd.Refused refused -> onRefused(refused);
+        case WatchEnd.Closed _ -> sink.closed();
+      }
+    }
+
+    private void onRefused(WatchEnd.Refused refused) {
+      if (refused.isHistoryChange()) {
         listAgain(new EtcdException(StatusCode.DATA_LOSS, null, refused.reason()));
-      } else if (end instanceof WatchEnd.Refused refused && refused.isRevisionTooLarge()) {
+      } else if (refused.isRevisionTooLarge()) {
         listAgain(new EtcdException(StatusCode.RESOURCE_EXHAUSTED, null, refused.reason()));
-      } else if (end instanceof WatchEnd.Refused refused && refused.isOutOfRoom()) {
+      } else if (refused.isOutOfRoom()) {
         sink.gap(new EtcdException(StatusCode.RESOURCE_EXHAUSTED, null, refused.reason()));
         watcher = null;
         LOG.warn("the cache has no watcher, and lists again after a pause: {}", refused.reason());
         Environment.of(keyspace).after(NO_ROOM_PAUSE, Feed.this::list);
-      } else if (end instanceof WatchEnd.Closed) {
-        sink.closed();
       } else {
         sink.failed(
-            new EtcdException(StatusCode.FAILED_PRECONDITION, null, "the watch ended: " + end));
+            new EtcdException(StatusCode.FAILED_PRECONDITION, null, "the watch ended: " + refused));
       }
     }
   }

@@ -63,26 +63,26 @@ final class FreshReads<V> {
       KeyRange scope, Freshness freshness, Function<CacheContent<V>, R> answer) {
     requireNonNull(freshness, "freshness");
     ClientFuture<R> result = new ClientFuture<>(keyspace.callbackExecutor());
-    if (freshness instanceof Freshness.Local) {
-      content.await(c -> true, answer, result, true);
-    } else if (freshness instanceof Freshness.AtLeast atLeast) {
-      long least = atLeast.revision();
-      Predicate<CacheContent<V>> isReached =
-          c -> c.revision() >= least && !c.awaitsList() && !content.isHistoryOver();
-      if (!content.await(isReached, answer, result, false)) {
-        requestDigest(
-            scope,
-            result,
-            (digest, isCurrent) ->
-                content.await(
-                    c -> isReached.test(c) || (digest.revision() >= least && isCurrent.test(c)),
-                    answer,
-                    result,
-                    true));
+    switch (freshness) {
+      case Freshness.Local() -> content.await(c -> true, answer, result, true);
+      case Freshness.AtLeast(long least) -> {
+        Predicate<CacheContent<V>> isReached =
+            c -> c.revision() >= least && !c.awaitsList() && !content.isHistoryOver();
+        if (!content.await(isReached, answer, result, false)) {
+          requestDigest(
+              scope,
+              result,
+              (digest, isCurrent) ->
+                  content.await(
+                      c -> isReached.test(c) || (digest.revision() >= least && isCurrent.test(c)),
+                      answer,
+                      result,
+                      true));
+        }
       }
-    } else {
-      requestDigest(
-          scope, result, (digest, isCurrent) -> content.await(isCurrent, answer, result, true));
+      case Freshness.Linearizable() ->
+          requestDigest(
+              scope, result, (digest, isCurrent) -> content.await(isCurrent, answer, result, true));
     }
     return limited(result);
   }

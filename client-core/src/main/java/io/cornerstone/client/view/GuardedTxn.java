@@ -55,20 +55,22 @@ record GuardedTxn(Txn txn, RevisionGuard guard, boolean readsOnly, @Nullable Key
 
   private static Stream<KeyRange> ranges(List<? extends Op> ops) {
     return ops.stream()
-        .flatMap(op -> {
-          if (op instanceof Op.Nested nested) {
-            return Stream.concat(ranges(nested.then()), ranges(nested.otherwise()));
-          }
-          return op instanceof Op.Get get ? Stream.of(get.range()) : Stream.empty();
-        });
+        .flatMap(op ->
+            switch (op) {
+              case Op.Get get -> Stream.of(get.range());
+              case Op.Nested nested ->
+                  Stream.concat(ranges(nested.then()), ranges(nested.otherwise()));
+              case Op.Put _, Op.Delete _ -> Stream.empty();
+            });
   }
 
   private static boolean readOnly(List<? extends Op> ops) {
     return ops.stream()
         .allMatch(op ->
-            op instanceof Op.Get
-                || (op instanceof Op.Nested nested
-                    && readOnly(nested.then())
-                    && readOnly(nested.otherwise())));
+            switch (op) {
+              case Op.Get _ -> true;
+              case Op.Nested nested -> readOnly(nested.then()) && readOnly(nested.otherwise());
+              case Op.Put _, Op.Delete _ -> false;
+            });
   }
 }

@@ -56,22 +56,16 @@ record Prefix(Bytes prefix) {
   }
 
   Compare add(Compare compare) {
-    if (compare instanceof Compare.Absolute) {
-      return compare;
-    }
-    KeyRange range = add(compare.range());
-    if (compare instanceof Compare.Version c) {
-      return new Compare.Version(range, c.relation(), c.version());
-    } else if (compare instanceof Compare.CreateRevision c) {
-      return new Compare.CreateRevision(range, c.relation(), c.revision());
-    } else if (compare instanceof Compare.ModRevision c) {
-      return new Compare.ModRevision(range, c.relation(), c.revision());
-    } else if (compare instanceof Compare.Value c) {
-      return new Compare.Value(range, c.relation(), c.value());
-    } else if (compare instanceof Compare.Lease c) {
-      return new Compare.Lease(range, c.relation(), c.lease());
-    }
-    throw new IllegalArgumentException("unknown compare: " + compare);
+    return switch (compare) {
+      case Compare.Version c -> new Compare.Version(add(c.range()), c.relation(), c.version());
+      case Compare.CreateRevision c ->
+          new Compare.CreateRevision(add(c.range()), c.relation(), c.revision());
+      case Compare.ModRevision c ->
+          new Compare.ModRevision(add(c.range()), c.relation(), c.revision());
+      case Compare.Value c -> new Compare.Value(add(c.range()), c.relation(), c.value());
+      case Compare.Lease c -> new Compare.Lease(add(c.range()), c.relation(), c.lease());
+      case Compare.Absolute _ -> compare;
+    };
   }
 
   List<Compare> addToCompares(List<? extends Compare> compares) {
@@ -79,17 +73,16 @@ record Prefix(Bytes prefix) {
   }
 
   Op add(Op op) {
-    if (op instanceof Op.Get get) {
-      return new Op.Get(add(get.range()), get.options());
-    } else if (op instanceof Op.Put put) {
-      return new Op.Put(add(put.key()), put.value(), put.options());
-    } else if (op instanceof Op.Delete delete) {
-      return new Op.Delete(add(delete.range()), delete.options());
-    } else if (op instanceof Op.Nested nested) {
-      return new Op.Nested(
-          addToCompares(nested.compares()), addToOps(nested.then()), addToOps(nested.otherwise()));
-    }
-    throw new IllegalArgumentException("unknown operation: " + op);
+    return switch (op) {
+      case Op.Get get -> new Op.Get(add(get.range()), get.options());
+      case Op.Put put -> new Op.Put(add(put.key()), put.value(), put.options());
+      case Op.Delete delete -> new Op.Delete(add(delete.range()), delete.options());
+      case Op.Nested nested ->
+          new Op.Nested(
+              addToCompares(nested.compares()),
+              addToOps(nested.then()),
+              addToOps(nested.otherwise()));
+    };
   }
 
   List<Op> addToOps(List<? extends Op> ops) {
@@ -132,26 +125,25 @@ record Prefix(Bytes prefix) {
   }
 
   private OpResult strip(OpResult result) {
-    if (result instanceof OpResult.Get get) {
-      return new OpResult.Get(strip(get.result()));
-    } else if (result instanceof OpResult.Put put) {
-      return new OpResult.Put(strip(put.result()));
-    } else if (result instanceof OpResult.Delete delete) {
-      return new OpResult.Delete(strip(delete.result()));
-    } else if (result instanceof OpResult.Nested nested) {
-      return new OpResult.Nested(strip(nested.result()));
-    }
-    throw new IllegalArgumentException("unknown result: " + result);
+    return switch (result) {
+      case OpResult.Get(GetResult get) -> new OpResult.Get(strip(get));
+      case OpResult.Put(PutResult put) -> new OpResult.Put(strip(put));
+      case OpResult.Delete(DeleteResult delete) -> new OpResult.Delete(strip(delete));
+      case OpResult.Nested(TxnResult nested) -> new OpResult.Nested(strip(nested));
+    };
   }
 
   WatchEvent strip(WatchEvent event) {
-    if (event instanceof WatchEvent.Put put) {
-      return new WatchEvent.Put(strip(put.kv()), strip(put.prevKv()), put.isSynthetic());
-    } else if (event instanceof WatchEvent.Delete delete) {
-      return new WatchEvent.Delete(
-          strip(delete.key()), delete.modRevision(), strip(delete.prevKv()), delete.isSynthetic());
-    }
-    throw new IllegalArgumentException("unknown event: " + event);
+    return switch (event) {
+      case WatchEvent.Put put ->
+          new WatchEvent.Put(strip(put.kv()), strip(put.prevKv()), put.isSynthetic());
+      case WatchEvent.Delete delete ->
+          new WatchEvent.Delete(
+              strip(delete.key()),
+              delete.modRevision(),
+              strip(delete.prevKv()),
+              delete.isSynthetic());
+    };
   }
 
   WatchBatch strip(WatchBatch batch) {

@@ -148,10 +148,10 @@ final class WatchSubscription implements Flow.Subscription {
   }
 
   private void finish(WatchEnd over) {
-    if (over instanceof WatchEnd.Closed) {
-      subscriber.onComplete();
-    } else {
-      subscriber.onError(new WatchEndedException(over));
+    switch (over) {
+      case WatchEnd.Closed _ -> subscriber.onComplete();
+      case WatchEnd.Compacted _, WatchEnd.Refused _ ->
+          subscriber.onError(new WatchEndedException(over));
     }
   }
 

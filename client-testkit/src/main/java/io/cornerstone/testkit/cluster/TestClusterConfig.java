@@ -232,19 +232,20 @@ public record TestClusterConfig(
         return Optional.of("the backend " + backend + " cannot " + capability.text());
       }
     }
-    if (backend instanceof Backend.InJvm) {
-      return JvmFlags.firstUnknown(memberFlags())
-          .map(flag -> "the backend " + backend + " does not support the flag " + flag);
-    }
-    if (!server.equals(SERVER_DEFAULTS)) {
+    if (!(backend instanceof Backend.InJvm) && !server.equals(SERVER_DEFAULTS)) {
       return Optional.of("the backend " + backend + " supports flags, but no ServerConfig");
     }
-    if (backend instanceof Backend.Container container) {
-      return tls
-          ? Optional.of("the backend " + backend + " does not support TLS")
-          : container.obstacle();
-    }
-    return backend instanceof Backend.Endpoints running ? obstacleOf(running) : Optional.empty();
+    return switch (backend) {
+      case Backend.InJvm _ ->
+          JvmFlags.firstUnknown(memberFlags())
+              .map(flag -> "the backend " + backend + " does not support the flag " + flag);
+      case Backend.Program _ -> Optional.empty();
+      case Backend.Container container ->
+          tls
+              ? Optional.of("the backend " + backend + " does not support TLS")
+              : container.obstacle();
+      case Backend.Endpoints running -> obstacleOf(running);
+    };
   }
 
   private Optional<String> obstacleOf(Backend.Endpoints running) {

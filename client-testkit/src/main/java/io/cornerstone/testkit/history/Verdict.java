@@ -28,12 +28,11 @@ public sealed interface Verdict {
    *     why there is no answer
    */
   default void orThrow() {
-    if (this instanceof Undecided undecided) {
-      throw new AssertionError(undecided.reason());
-    }
-    if (this instanceof Unexplained unexplained) {
-      Timeline timeline = unexplained.timeline();
-      throw new AssertionError(timeline.text() + "\nTimeline: " + location(timeline));
+    switch (this) {
+      case Explained _ -> {}
+      case Undecided(String reason) -> throw new AssertionError(reason);
+      case Unexplained(Timeline timeline) ->
+          throw new AssertionError(timeline.text() + "\nTimeline: " + location(timeline));
     }
   }
 

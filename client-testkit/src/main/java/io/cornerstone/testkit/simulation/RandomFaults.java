@@ -84,8 +84,12 @@ final class RandomFaults {
   }
 
   private void kill(SimulatedMachine machine) {
-    if (machine instanceof SimulatedMember
-        || (machine instanceof SimulatedProcess process && process.canRestart())) {
+    boolean canRestart =
+        switch (machine) {
+          case SimulatedMember _ -> true;
+          case SimulatedProcess process -> process.canRestart();
+        };
+    if (canRestart) {
       machine.kill();
       later(FAULT_NANOS_MAX, machine::restart);
     }
@@ -93,7 +97,11 @@ final class RandomFaults {
 
   private void pause(SimulatedMachine machine) {
     machine.pause(
-        upTo(machine instanceof SimulatedMember ? FAULT_NANOS_MAX : PROCESS_PAUSE_NANOS_MAX));
+        upTo(
+            switch (machine) {
+              case SimulatedMember _ -> FAULT_NANOS_MAX;
+              case SimulatedProcess _ -> PROCESS_PAUSE_NANOS_MAX;
+            }));
   }
 
   /** One of the two is a member, since other processes have no connections with each other. */

@@ -1,6 +1,5 @@
 package io.cornerstone.server.peer;
 
-import com.google.protobuf.ByteString;
 import io.cornerstone.server.peer.wire.Append;
 import io.cornerstone.server.peer.wire.AppendNo;
 import io.cornerstone.server.peer.wire.AppendYes;
@@ -43,7 +42,8 @@ final class BatchEncoder {
   static ByteBuffer encode(List<Message> messages) {
     long bytesMax = 0;
     for (Message message : messages) {
-      bytesMax += bytesMax(message);
+      bytesMax +=
+          MESSAGE_BYTES_MAX + MessageSize.content(message, ELEMENT_BYTES_MAX, ELEMENT_BYTES_MAX);
     }
     final BatchEncoder encoder = new BatchEncoder(Math.toIntExact(bytesMax));
     for (int i = messages.size() - 1; i >= 0; i--) {
@@ -52,106 +52,118 @@ final class BatchEncoder {
     return encoder.out.written();
   }
 
-  private static long bytesMax(Message message) {
-    long bytes = MESSAGE_BYTES_MAX;
-    if (message instanceof Message.AppendRequest m) {
-      for (Entry entry : m.entries()) {
-        bytes += ELEMENT_BYTES_MAX + entry.data().size();
-      }
-    } else if (message instanceof Message.ForwardedProposals m) {
-      for (ByteString command : m.commands()) {
-        bytes += ELEMENT_BYTES_MAX + command.size();
-      }
-    } else if (message instanceof Message.ForwardedConfig m) {
-      bytes += m.command().size();
-    }
-    return bytes;
-  }
-
+  /**
+   * The frequent types come first, since the cases are tried in order. Each {@code fields} method
+   * writes the fields of a message, and returns its field number in a {@link PeerMessage}.
+   */
   private void message(Message message) {
     final int end = out.mark();
-    if (message instanceof Message.ForwardedConfig m) {
-      out.bytes(PeerMessage.FORWARDED_CONFIG_FIELD_NUMBER, m.command());
-    } else {
-      out.embed(fields(message), end);
+    switch (message) {
+      case Message.AppendRequest m -> out.embed(fields(m), end);
+      case Message.AppendAccepted m -> out.embed(fields(m), end);
+      case Message.Heartbeat m -> out.embed(fields(m), end);
+      case Message.HeartbeatResponse m -> out.embed(fields(m), end);
+      case Message.ForwardedProposals m -> out.embed(fields(m), end);
+      case Message.ReadIndexRequest m -> out.embed(fields(m), end);
+      case Message.ReadIndexResponse m -> out.embed(fields(m), end);
+      case Message.AppendRejected m -> out.embed(fields(m), end);
+      case Message.PreVoteRequest m -> out.embed(fields(m), end);
+      case Message.PreVoteResponse m -> out.embed(fields(m), end);
+      case Message.VoteRequest m -> out.embed(fields(m), end);
+      case Message.VoteResponse m -> out.embed(fields(m), end);
+      case Message.TimeoutNow m -> out.embed(fields(m), end);
+      case Message.ForwardedConfig m ->
+          out.bytes(PeerMessage.FORWARDED_CONFIG_FIELD_NUMBER, m.command());
+      case Message.InstallSnapshot _ ->
+          throw new IllegalArgumentException("InstallSnapshot is not sent as a peer message");
     }
     out.embed(PeerBatch.MESSAGES_FIELD_NUMBER, end);
   }
 
-  /** Writes the fields of a message, and returns its field number in a {@link PeerMessage}. */
-  private int fields(Message message) {
-    if (message instanceof Message.AppendRequest m) {
-      append(m);
-      return PeerMessage.APPEND_REQUEST_FIELD_NUMBER;
-    } else if (message instanceof Message.AppendAccepted m) {
-      out.number(AppendYes.MATCH_INDEX_FIELD_NUMBER, m.matchIndex());
-      out.number(AppendYes.TERM_FIELD_NUMBER, m.term());
-      return PeerMessage.APPEND_ACCEPTED_FIELD_NUMBER;
-    } else if (message instanceof Message.Heartbeat m) {
-      out.number(Beat.ROUND_FIELD_NUMBER, m.round());
-      out.number(Beat.COMMIT_INDEX_FIELD_NUMBER, m.commitIndex());
-      out.number(Beat.TERM_FIELD_NUMBER, m.term());
-      return PeerMessage.HEARTBEAT_FIELD_NUMBER;
-    } else if (message instanceof Message.HeartbeatResponse m) {
-      out.number(BeatAnswer.ROUND_FIELD_NUMBER, m.round());
-      out.number(BeatAnswer.TERM_FIELD_NUMBER, m.term());
-      return PeerMessage.HEARTBEAT_RESPONSE_FIELD_NUMBER;
-    } else if (message instanceof Message.ForwardedProposals m) {
-      for (int i = m.commands().size() - 1; i >= 0; i--) {
-        out.bytes(Forward.COMMANDS_FIELD_NUMBER, m.commands().get(i));
-      }
-      return PeerMessage.FORWARDED_PROPOSALS_FIELD_NUMBER;
-    } else if (message instanceof Message.ReadIndexRequest m) {
-      out.number(ReadAsk.CONTEXT_FIELD_NUMBER, m.context());
-      return PeerMessage.READ_INDEX_REQUEST_FIELD_NUMBER;
-    } else if (message instanceof Message.ReadIndexResponse m) {
-      out.number(ReadAnswer.INDEX_FIELD_NUMBER, m.index());
-      out.number(ReadAnswer.CONTEXT_FIELD_NUMBER, m.context());
-      out.number(ReadAnswer.TERM_FIELD_NUMBER, m.term());
-      return PeerMessage.READ_INDEX_RESPONSE_FIELD_NUMBER;
+  private int fields(Message.AppendRequest m) {
+    out.number(Append.COMMIT_INDEX_FIELD_NUMBER, m.commitIndex());
+    for (int i = m.entries().size() - 1; i >= 0; i--) {
+      entry(m.entries().get(i));
     }
-    return rareFields(message);
+    position(Append.PREVIOUS_FIELD_NUMBER, m.previous());
+    out.number(Append.TERM_FIELD_NUMBER, m.term());
+    return PeerMessage.APPEND_REQUEST_FIELD_NUMBER;
   }
 
-  private int rareFields(Message message) {
-    if (message instanceof Message.AppendRejected m) {
-      position(AppendNo.HINT_FIELD_NUMBER, m.hint());
-      out.number(AppendNo.PREVIOUS_INDEX_FIELD_NUMBER, m.previousIndex());
-      out.number(AppendNo.TERM_FIELD_NUMBER, m.term());
-      return PeerMessage.APPEND_REJECTED_FIELD_NUMBER;
-    } else if (message instanceof Message.PreVoteRequest m) {
-      position(VoteCall.LAST_FIELD_NUMBER, m.last());
-      out.number(VoteCall.TERM_FIELD_NUMBER, m.term());
-      return PeerMessage.PRE_VOTE_REQUEST_FIELD_NUMBER;
-    } else if (message instanceof Message.PreVoteResponse m) {
-      position(VoteAnswer.COMMITTED_FIELD_NUMBER, m.committed());
-      out.flag(VoteAnswer.GRANTED_FIELD_NUMBER, m.granted());
-      out.number(VoteAnswer.TERM_FIELD_NUMBER, m.term());
-      return PeerMessage.PRE_VOTE_RESPONSE_FIELD_NUMBER;
-    } else if (message instanceof Message.VoteRequest m) {
-      out.flag(VoteCall.TRANSFER_FIELD_NUMBER, m.isTransfer());
-      position(VoteCall.LAST_FIELD_NUMBER, m.last());
-      out.number(VoteCall.TERM_FIELD_NUMBER, m.term());
-      return PeerMessage.VOTE_REQUEST_FIELD_NUMBER;
-    } else if (message instanceof Message.VoteResponse m) {
-      out.flag(VoteAnswer.GRANTED_FIELD_NUMBER, m.granted());
-      out.number(VoteAnswer.TERM_FIELD_NUMBER, m.term());
-      return PeerMessage.VOTE_RESPONSE_FIELD_NUMBER;
-    } else if (message instanceof Message.TimeoutNow m) {
-      out.number(Handover.TERM_FIELD_NUMBER, m.term());
-      return PeerMessage.TIMEOUT_NOW_FIELD_NUMBER;
-    }
-    throw new IllegalArgumentException(
-        message.getClass().getSimpleName() + " is not sent as a peer message");
+  private int fields(Message.AppendAccepted m) {
+    out.number(AppendYes.MATCH_INDEX_FIELD_NUMBER, m.matchIndex());
+    out.number(AppendYes.TERM_FIELD_NUMBER, m.term());
+    return PeerMessage.APPEND_ACCEPTED_FIELD_NUMBER;
   }
 
-  private void append(Message.AppendRequest append) {
-    out.number(Append.COMMIT_INDEX_FIELD_NUMBER, append.commitIndex());
-    for (int i = append.entries().size() - 1; i >= 0; i--) {
-      entry(append.entries().get(i));
+  private int fields(Message.Heartbeat m) {
+    out.number(Beat.ROUND_FIELD_NUMBER, m.round());
+    out.number(Beat.COMMIT_INDEX_FIELD_NUMBER, m.commitIndex());
+    out.number(Beat.TERM_FIELD_NUMBER, m.term());
+    return PeerMessage.HEARTBEAT_FIELD_NUMBER;
+  }
+
+  private int fields(Message.HeartbeatResponse m) {
+    out.number(BeatAnswer.ROUND_FIELD_NUMBER, m.round());
+    out.number(BeatAnswer.TERM_FIELD_NUMBER, m.term());
+    return PeerMessage.HEARTBEAT_RESPONSE_FIELD_NUMBER;
+  }
+
+  private int fields(Message.ForwardedProposals m) {
+    for (int i = m.commands().size() - 1; i >= 0; i--) {
+      out.bytes(Forward.COMMANDS_FIELD_NUMBER, m.commands().get(i));
     }
-    position(Append.PREVIOUS_FIELD_NUMBER, append.previous());
-    out.number(Append.TERM_FIELD_NUMBER, append.term());
+    return PeerMessage.FORWARDED_PROPOSALS_FIELD_NUMBER;
+  }
+
+  private int fields(Message.ReadIndexRequest m) {
+    out.number(ReadAsk.CONTEXT_FIELD_NUMBER, m.context());
+    return PeerMessage.READ_INDEX_REQUEST_FIELD_NUMBER;
+  }
+
+  private int fields(Message.ReadIndexResponse m) {
+    out.number(ReadAnswer.INDEX_FIELD_NUMBER, m.index());
+    out.number(ReadAnswer.CONTEXT_FIELD_NUMBER, m.context());
+    out.number(ReadAnswer.TERM_FIELD_NUMBER, m.term());
+    return PeerMessage.READ_INDEX_RESPONSE_FIELD_NUMBER;
+  }
+
+  private int fields(Message.AppendRejected m) {
+    position(AppendNo.HINT_FIELD_NUMBER, m.hint());
+    out.number(AppendNo.PREVIOUS_INDEX_FIELD_NUMBER, m.previousIndex());
+    out.number(AppendNo.TERM_FIELD_NUMBER, m.term());
+    return PeerMessage.APPEND_REJECTED_FIELD_NUMBER;
+  }
+
+  private int fields(Message.PreVoteRequest m) {
+    position(VoteCall.LAST_FIELD_NUMBER, m.last());
+    out.number(VoteCall.TERM_FIELD_NUMBER, m.term());
+    return PeerMessage.PRE_VOTE_REQUEST_FIELD_NUMBER;
+  }
+
+  private int fields(Message.PreVoteResponse m) {
+    position(VoteAnswer.COMMITTED_FIELD_NUMBER, m.committed());
+    out.flag(VoteAnswer.GRANTED_FIELD_NUMBER, m.granted());
+    out.number(VoteAnswer.TERM_FIELD_NUMBER, m.term());
+    return PeerMessage.PRE_VOTE_RESPONSE_FIELD_NUMBER;
+  }
+
+  private int fields(Message.VoteRequest m) {
+    out.flag(VoteCall.TRANSFER_FIELD_NUMBER, m.isTransfer());
+    position(VoteCall.LAST_FIELD_NUMBER, m.last());
+    out.number(VoteCall.TERM_FIELD_NUMBER, m.term());
+    return PeerMessage.VOTE_REQUEST_FIELD_NUMBER;
+  }
+
+  private int fields(Message.VoteResponse m) {
+    out.flag(VoteAnswer.GRANTED_FIELD_NUMBER, m.granted());
+    out.number(VoteAnswer.TERM_FIELD_NUMBER, m.term());
+    return PeerMessage.VOTE_RESPONSE_FIELD_NUMBER;
+  }
+
+  private int fields(Message.TimeoutNow m) {
+    out.number(Handover.TERM_FIELD_NUMBER, m.term());
+    return PeerMessage.TIMEOUT_NOW_FIELD_NUMBER;
   }
 
   private void entry(Entry entry) {

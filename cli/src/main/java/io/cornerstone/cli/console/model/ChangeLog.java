@@ -75,10 +75,10 @@ public final class ChangeLog {
   }
 
   private static Type typeOf(WatchEvent event) {
-    if (event instanceof WatchEvent.Put put) {
-      return put.isCreate() ? Type.CREATED : Type.UPDATED;
-    }
-    return Type.DELETED;
+    return switch (event) {
+      case WatchEvent.Put put -> put.isCreate() ? Type.CREATED : Type.UPDATED;
+      case WatchEvent.Delete _ -> Type.DELETED;
+    };
   }
 
   /** Drops all changes, and reports a gap to each page. */

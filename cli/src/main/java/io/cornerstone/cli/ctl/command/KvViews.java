@@ -130,28 +130,22 @@ final class KvViews {
     }
 
     private static View view(OpResult op) {
-      if (op instanceof OpResult.Get get) {
-        return new Got(get.result());
-      }
-      if (op instanceof OpResult.Put put) {
-        return new Done(put.result());
-      }
-      if (op instanceof OpResult.Delete delete) {
-        return new Deleted(delete.result());
-      }
-      return new Committed(((OpResult.Nested) op).result());
+      return switch (op) {
+        case OpResult.Get(var get) -> new Got(get);
+        case OpResult.Put(var put) -> new Done(put);
+        case OpResult.Delete(var delete) -> new Deleted(delete);
+        case OpResult.Nested(var nested) -> new Committed(nested);
+      };
     }
 
     private static Json response(OpResult op) {
       Json of = new Json();
-      if (op instanceof OpResult.Get get) {
-        of.add("ResponseRange", new Got(get.result()).object());
-      } else if (op instanceof OpResult.Put put) {
-        of.add("ResponsePut", new Done(put.result()).object());
-      } else if (op instanceof OpResult.Delete delete) {
-        of.add("ResponseDeleteRange", new Deleted(delete.result()).object());
-      } else if (op instanceof OpResult.Nested nested) {
-        of.add("ResponseTxn", new Committed(nested.result()).object());
+      switch (op) {
+        case OpResult.Get(var get) -> of.add("ResponseRange", new Got(get).object());
+        case OpResult.Put(var put) -> of.add("ResponsePut", new Done(put).object());
+        case OpResult.Delete(var delete) ->
+            of.add("ResponseDeleteRange", new Deleted(delete).object());
+        case OpResult.Nested(var nested) -> of.add("ResponseTxn", new Committed(nested).object());
       }
       return new Json().add("Response", of);
     }

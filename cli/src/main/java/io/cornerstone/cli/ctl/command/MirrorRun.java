@@ -114,7 +114,10 @@ final class MirrorRun implements WatchListener {
 
   private Op op(WatchEvent event) {
     Bytes key = moved(event.key());
-    return event instanceof WatchEvent.Put put ? Op.put(key, put.kv().value()) : Op.delete(key);
+    return switch (event) {
+      case WatchEvent.Put put -> Op.put(key, put.kv().value());
+      case WatchEvent.Delete _ -> Op.delete(key);
+    };
   }
 
   private void commit(List<Op> ops) {

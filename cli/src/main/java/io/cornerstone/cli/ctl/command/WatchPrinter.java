@@ -78,12 +78,16 @@ final class WatchPrinter implements WatchListener {
 
   @Override
   public void onClosed(WatchEnd end) {
-    if (end instanceof WatchEnd.Compacted compacted) {
-      tell(EtcdError.COMPACTED.message());
-      context.show(new WatchView(Header.NONE, List.of(), compacted.compactRevision(), true));
-    } else if (end instanceof WatchEnd.Refused refused) {
-      tell(refused.reason());
-      context.show(new WatchView(Header.NONE, List.of(), 0, true));
+    switch (end) {
+      case WatchEnd.Compacted(_, long compactRevision) -> {
+        tell(EtcdError.COMPACTED.message());
+        context.show(new WatchView(Header.NONE, List.of(), compactRevision, true));
+      }
+      case WatchEnd.Refused(String reason, _) -> {
+        tell(reason);
+        context.show(new WatchView(Header.NONE, List.of(), 0, true));
+      }
+      case WatchEnd.Closed _ -> {}
     }
   }
 

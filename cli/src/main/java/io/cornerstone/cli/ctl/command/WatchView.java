@@ -60,13 +60,18 @@ record WatchView(Header header, List<WatchEvent> events, long compactRevision, b
 
   /** Returns {@code PUT} or {@code DELETE}. */
   static String type(WatchEvent event) {
-    return event instanceof WatchEvent.Put ? "PUT" : "DELETE";
+    return switch (event) {
+      case WatchEvent.Put _ -> "PUT";
+      case WatchEvent.Delete _ -> "DELETE";
+    };
   }
 
   /** Returns the new version of a key; for a deletion, only the key and the revision are set. */
   static KeyValue kv(WatchEvent event) {
-    return event instanceof WatchEvent.Put put
-        ? put.kv()
-        : new KeyValue(event.key(), Bytes.EMPTY, 0, event.modRevision(), 0, LeaseId.NONE);
+    return switch (event) {
+      case WatchEvent.Put put -> put.kv();
+      case WatchEvent.Delete _ ->
+          new KeyValue(event.key(), Bytes.EMPTY, 0, event.modRevision(), 0, LeaseId.NONE);
+    };
   }
 }

@@ -58,7 +58,15 @@ public final class RecipeText {
   }
 
   private String state(Recipe recipe) {
-    return work.state(recipe).orElseGet(() -> stateOfHolders(recipe));
+    return switch (recipe) {
+      case Recipe.Line line -> stateOfHolders(line);
+      case Recipe.Queue queue -> stateOfItems(queue);
+      case Recipe.Timers all -> timers().state(all);
+      case Recipe.Job job -> work.state(job);
+      case Recipe.Partitions all -> work.state(all);
+      case Recipe.Limiter limiter -> work.state(limiter);
+      case Recipe.Once once -> work.state(once);
+    };
   }
 
   private String stateWithProblems(Recipe recipe) {
@@ -73,20 +81,18 @@ public final class RecipeText {
         + problem.since().map(time -> " " + times.lasting(time)).orElse("");
   }
 
-  private String stateOfHolders(Recipe recipe) {
-    if (recipe instanceof Recipe.Timers all) {
-      return timers().state(all);
-    }
-    if (recipe instanceof Recipe.Queue queue) {
-      return "%d waiting, %d in flight, %d delayed, %d dead"
-              .formatted(queue.waiting(), queue.inFlight(), queue.delayed(), queue.dead())
-          + queue
-              .oldest()
-              .flatMap(Recipe.Item::putAt)
-              .map(at -> "; oldest put " + times.ago(at))
-              .orElse("")
-          + (queue.lacksConsumer() ? "; no consumer" : "");
-    }
+  private String stateOfItems(Recipe.Queue queue) {
+    return "%d waiting, %d in flight, %d delayed, %d dead"
+            .formatted(queue.waiting(), queue.inFlight(), queue.delayed(), queue.dead())
+        + queue
+            .oldest()
+            .flatMap(Recipe.Item::putAt)
+            .map(at -> "; oldest put " + times.ago(at))
+            .orElse("")
+        + (queue.lacksConsumer() ? "; no consumer" : "");
+  }
+
+  private static String stateOfHolders(Recipe.Line recipe) {
     List<Participant> holders = recipe.holders();
     String waiting = recipe.waiters().isEmpty() ? "" : ", " + recipe.waiters().size() + " waiting";
     return switch (recipe.kinds().get(0)) {
@@ -96,9 +102,9 @@ public final class RecipeText {
           "%d of %d permits held%s%s"
               .formatted(
                   holders.stream().mapToInt(Participant::permits).sum(),
-                  ((Recipe.Line) recipe).permits(),
+                  recipe.permits(),
                   waiting,
-                  ((Recipe.Line) recipe)
+                  recipe
                       .lowerPermitsOfWaiters()
                       .map(limit -> " under a limit of " + limit)
                       .orElse(""));

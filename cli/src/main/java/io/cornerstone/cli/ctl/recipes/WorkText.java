@@ -21,33 +21,41 @@ import java.util.stream.Collectors;
 record WorkText(Times times, boolean hasBorders) {
   private static final int DETAIL_CHARS_MAX = 120;
 
-  /** One line, not escaped yet; empty for the other recipes. */
-  Optional<String> state(Recipe recipe) {
-    if (recipe instanceof Recipe.Job job) {
-      String next = nextRun(job);
-      return Optional.of(condition(job) + (next.isEmpty() ? "" : "; next run " + next));
-    } else if (recipe instanceof Recipe.Partitions all) {
-      return Optional.of(
-          all.shares().isEmpty()
-              ? "no instance; " + RecipeText.count((int) all.checkpoints(), "checkpoint")
-              : "%d of %d owned, %s%s"
-                  .formatted(
-                      all.count() - all.unowned().size(),
-                      all.count(),
-                      RecipeText.count(all.shares().size(), "instance"),
-                      failing(all)));
-    } else if (recipe instanceof Recipe.Limiter limiter) {
-      long free = limiter.available();
-      return Optional.of(
-          "%d per %s, burst %d; %s; last used %s"
-              .formatted(
-                  limiter.rate().permits(),
-                  Times.fine(limiter.rate().period()),
-                  limiter.rate().burst(),
-                  free < 0 ? -free + " reserved ahead" : free + " free",
-                  times.ago(limiter.usedAt())));
-    }
-    return recipe instanceof Recipe.Once once ? Optional.of(once(once)) : Optional.empty();
+  /** Each state is one line, not escaped yet. */
+  String state(Recipe.Job job) {
+    String next = nextRun(job);
+    return condition(job) + (next.isEmpty() ? "" : "; next run " + next);
+  }
+
+  String state(Recipe.Partitions all) {
+    return all.shares().isEmpty()
+        ? "no instance; " + RecipeText.count((int) all.checkpoints(), "checkpoint")
+        : "%d of %d owned, %s%s"
+            .formatted(
+                all.count() - all.unowned().size(),
+                all.count(),
+                RecipeText.count(all.shares().size(), "instance"),
+                failing(all));
+  }
+
+  String state(Recipe.Limiter limiter) {
+    long free = limiter.available();
+    return "%d per %s, burst %d; %s; last used %s"
+        .formatted(
+            limiter.rate().permits(),
+            Times.fine(limiter.rate().period()),
+            limiter.rate().burst(),
+            free < 0 ? -free + " reserved ahead" : free + " free",
+            times.ago(limiter.usedAt()));
+  }
+
+  String state(Recipe.Once once) {
+    return once.completion()
+        .map(done -> "completed by " + done.instance() + " " + times.ago(done.completed()))
+        .orElseGet(() ->
+            "running on %s, %d waiting"
+                .formatted(
+                    RecipeText.who(once.participants().get(0)), once.participants().size() - 1));
   }
 
   private static String failing(Recipe.Partitions all) {
@@ -58,15 +66,6 @@ record WorkText(Times times, boolean hasBorders) {
             .map(last -> ": " + brief(last.text()))
             .orElse("");
     return all.failing().isEmpty() ? "" : "; " + all.failing().size() + " failing" + error;
-  }
-
-  private String once(Recipe.Once once) {
-    return once.completion()
-        .map(done -> "completed by " + done.instance() + " " + times.ago(done.completed()))
-        .orElseGet(() ->
-            "running on %s, %d waiting"
-                .formatted(
-                    RecipeText.who(once.participants().get(0)), once.participants().size() - 1));
   }
 
   private String condition(Recipe.Job job) {
@@ -114,10 +113,12 @@ record WorkText(Times times, boolean hasBorders) {
 
   /** What follows the heading; empty for the recipes that have a row for each participant. */
   Optional<String> details(Recipe recipe) {
-    if (recipe instanceof Recipe.Job job) {
-      return Optional.of(facts(job) + history(job));
-    }
-    return recipe instanceof Recipe.Partitions all ? Optional.of(shares(all)) : Optional.empty();
+    return switch (recipe) {
+      case Recipe.Job job -> Optional.of(facts(job) + history(job));
+      case Recipe.Partitions all -> Optional.of(shares(all));
+      case Recipe.Line _, Recipe.Queue _, Recipe.Timers _, Recipe.Limiter _, Recipe.Once _ ->
+          Optional.empty();
+    };
   }
 
   private String facts(Recipe.Job job) {

@@ -415,18 +415,19 @@ public final class SharedWatches implements ServerCallHandler<byte[], byte[]> {
     }
 
     private void act(Watcher watcher, FailoverRule.Next next) {
-      if (next instanceof FailoverRule.Move move) {
-        watcher.prepareMove(move.needs());
-        orphans.add(watcher);
-      } else if (next instanceof FailoverRule.Relay relay) {
-        watcher.prepareRelay(relay.revision());
-        orphans.remove(watcher);
-        watcher.stream.unblock(watcher);
-        largeRevisions.add(watcher);
-      } else if (next instanceof FailoverRule.Cancel cancel) {
-        cancel(watcher, cancel.response().toBuilder());
-      } else if (next instanceof FailoverRule.EndStream end) {
-        end(watcher.stream, end.status());
+      switch (next) {
+        case FailoverRule.Move move -> {
+          watcher.prepareMove(move.needs());
+          orphans.add(watcher);
+        }
+        case FailoverRule.Relay(long revision) -> {
+          watcher.prepareRelay(revision);
+          orphans.remove(watcher);
+          watcher.stream.unblock(watcher);
+          largeRevisions.add(watcher);
+        }
+        case FailoverRule.Cancel cancel -> cancel(watcher, cancel.response().toBuilder());
+        case FailoverRule.EndStream(Status status) -> end(watcher.stream, status);
       }
     }
 

@@ -44,6 +44,9 @@ public sealed interface Address {
 
   /** Whether the network cannot read the traffic: it is encrypted or does not leave the machine. */
   default boolean isPrivate() {
-    return !(this instanceof Tcp tcp) || tcp.isTls();
+    return switch (this) {
+      case Tcp tcp -> tcp.isTls();
+      case Local _, UnixSocket _ -> true;
+    };
   }
 }

@@ -24,14 +24,12 @@ public final class DnsNames implements Names {
 
   @Override
   public List<Address> lookUp(EndpointSpec spec) throws IOException {
-    List<Address> found;
-    if (spec instanceof EndpointSpec.Fixed fixed) {
-      found = List.of(fixed.address());
-    } else if (spec instanceof HostName host) {
-      found = addresses(host);
-    } else {
-      found = members((ServiceName) spec);
-    }
+    List<Address> found =
+        switch (spec) {
+          case EndpointSpec.Fixed(Address address) -> List.of(address);
+          case HostName host -> addresses(host);
+          case ServiceName service -> members(service);
+        };
     if (found.isEmpty()) {
       throw new UnknownHostException(spec + " has no address");
     }

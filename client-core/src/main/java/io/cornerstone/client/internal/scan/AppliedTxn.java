@@ -116,10 +116,12 @@ public final class AppliedTxn {
   }
 
   private static KeyRange rangeOf(Op op) {
-    if (op instanceof Op.Put put) {
-      return KeyRange.single(put.key());
-    }
-    return op instanceof Op.Get get ? get.range() : ((Op.Delete) op).range();
+    return switch (op) {
+      case Op.Get get -> get.range();
+      case Op.Put put -> KeyRange.single(put.key());
+      case Op.Delete delete -> delete.range();
+      case Op.Nested _ -> throw new IllegalArgumentException("only its operations have run");
+    };
   }
 
   /** The gets from which {@link #result} follows. */
@@ -136,13 +138,13 @@ public final class AppliedTxn {
 
   /** Null if the result needs no read. */
   private static @Nullable GetOptions readOptions(Op op) {
-    if (op instanceof Op.Put put) {
-      return put.options().prevKv() ? GetOptions.DEFAULT : null;
-    }
-    if (op instanceof Op.Delete delete) {
-      return delete.options().prevKv() ? GetOptions.DEFAULT : GetOptions.DEFAULT.withCountOnly();
-    }
-    return ((Op.Get) op).options();
+    return switch (op) {
+      case Op.Get get -> get.options();
+      case Op.Put put -> put.options().prevKv() ? GetOptions.DEFAULT : null;
+      case Op.Delete delete ->
+          delete.options().prevKv() ? GetOptions.DEFAULT : GetOptions.DEFAULT.withCountOnly();
+      case Op.Nested _ -> null;
+    };
   }
 
   /** The result that the member has dropped, from the results of {@link #reads}. */
@@ -165,25 +167,30 @@ public final class AppliedTxn {
       Iterator<Branch> inner = branch.inner().iterator();
       List<OpResult> results = new ArrayList<>();
       for (Op op : branch.ops()) {
-        results.add(
-            op instanceof Op.Nested ? new OpResult.Nested(of(inner.next(), Header.NONE)) : of(op));
+        results.add(of(op, inner));
       }
       return new TxnResult(header, branch.succeeded(), List.copyOf(results));
     }
 
-    private OpResult of(Op op) {
-      if (op instanceof Op.Put put) {
-        revision = after;
-        return new OpResult.Put(
-            new PutResult(
-                header(), put.options().prevKv() ? found.next().first() : Optional.empty()));
-      }
-      GetResult seen = found.next();
-      if (op instanceof Op.Get) {
-        return new OpResult.Get(new GetResult(header(), seen.kvs(), seen.more(), seen.count()));
-      }
-      revision = seen.count() > 0 ? after : revision;
-      return new OpResult.Delete(new DeleteResult(header(), seen.count(), seen.kvs()));
+    private OpResult of(Op op, Iterator<Branch> inner) {
+      return switch (op) {
+        case Op.Get _ -> {
+          GetResult seen = found.next();
+          yield new OpResult.Get(new GetResult(header(), seen.kvs(), seen.more(), seen.count()));
+        }
+        case Op.Put put -> {
+          revision = after;
+          yield new OpResult.Put(
+              new PutResult(
+                  header(), put.options().prevKv() ? found.next().first() : Optional.empty()));
+        }
+        case Op.Delete _ -> {
+          GetResult seen = found.next();
+          revision = seen.count() > 0 ? after : revision;
+          yield new OpResult.Delete(new DeleteResult(header(), seen.count(), seen.kvs()));
+        }
+        case Op.Nested _ -> new OpResult.Nested(of(inner.next(), Header.NONE));
+      };
     }
 
     private Header header() {

@@ -24,14 +24,16 @@ final class ConfiguredEndpoints {
 
   ConfiguredEndpoints(List<EndpointSpec> specs) {
     for (EndpointSpec spec : specs) {
-      if (spec instanceof EndpointSpec.Fixed fixed) {
-        hasWorked.put(fixed.address(), new AtomicBoolean());
-      } else if (spec instanceof EndpointSpec.HostName host) {
-        Address named = new Address.Tcp(host.name(), host.port(), host.isTls(), host.name());
-        hasWorked.put(named, new AtomicBoolean());
-        if (host.server().address().isEmpty()) {
-          resolvedByJvm.add(named);
+      switch (spec) {
+        case EndpointSpec.Fixed(Address address) -> hasWorked.put(address, new AtomicBoolean());
+        case EndpointSpec.HostName host -> {
+          Address named = new Address.Tcp(host.name(), host.port(), host.isTls(), host.name());
+          hasWorked.put(named, new AtomicBoolean());
+          if (host.server().address().isEmpty()) {
+            resolvedByJvm.add(named);
+          }
         }
+        case EndpointSpec.ServiceName _ -> {}
       }
     }
   }

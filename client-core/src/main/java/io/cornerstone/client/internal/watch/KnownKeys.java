@@ -81,13 +81,18 @@ final class KnownKeys {
     }
     for (WatchEvent event : batch.events()) {
       startAt(event.modRevision());
-      if (event instanceof WatchEvent.Put put) {
-        keys.put(put.key(), KeyVersion.of(put.kv()));
-        if (put.kv().createRevision() < start) {
-          noteOld(put.key());
+      switch (event) {
+        case WatchEvent.Put put -> {
+          keys.put(put.key(), KeyVersion.of(put.kv()));
+          if (put.kv().createRevision() < start) {
+            noteOld(put.key());
+          }
         }
-      } else if (UNKNOWN.equals(requireNonNullElse(keys.remove(event.key()), UNKNOWN))) {
-        noteOld(event.key());
+        case WatchEvent.Delete _ -> {
+          if (UNKNOWN.equals(requireNonNullElse(keys.remove(event.key()), UNKNOWN))) {
+            noteOld(event.key());
+          }
+        }
       }
     }
     limit();

@@ -339,8 +339,11 @@ final class ResyncingWatcher implements Watcher {
     public void onClosed(WatchEnd end) {
       mayBeRestored = end instanceof WatchEnd.Refused refused && refused.isHistoryChange();
       boolean isGap =
-          end instanceof WatchEnd.Compacted
-              || (end instanceof WatchEnd.Refused refused && refused.isRevisionTooLarge());
+          switch (end) {
+            case WatchEnd.Compacted _ -> true;
+            case WatchEnd.Refused refused -> refused.isRevisionTooLarge();
+            case WatchEnd.Closed _ -> false;
+          };
       if ((mayBeRestored || isGap) && known.isComplete() && !closed) {
         synchronized (lock) {
           next = end instanceof WatchEnd.Compacted gap ? gap.nextRevision() : nextRevision();

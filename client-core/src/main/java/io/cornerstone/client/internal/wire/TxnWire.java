@@ -42,7 +42,13 @@ public final class TxnWire {
 
   private static boolean areReadOnly(List<Op> ops) {
     for (Op op : ops) {
-      if (!(op instanceof Op.Get || (op instanceof Op.Nested nested && isReadOnly(nested)))) {
+      boolean isReadOnly =
+          switch (op) {
+            case Op.Get _ -> true;
+            case Op.Put _, Op.Delete _ -> false;
+            case Op.Nested nested -> isReadOnly(nested);
+          };
+      if (!isReadOnly) {
         return false;
       }
     }
@@ -51,14 +57,12 @@ public final class TxnWire {
 
   private static RequestOp op(Op op) {
     RequestOp.Builder request = RequestOp.newBuilder();
-    if (op instanceof Op.Get get) {
-      request.setRequestRange(KvWire.range(get.range(), get.options()));
-    } else if (op instanceof Op.Put put) {
-      request.setRequestPut(KvWire.put(put.key(), put.value(), put.options()));
-    } else if (op instanceof Op.Delete delete) {
-      request.setRequestDeleteRange(KvWire.delete(delete.range(), delete.options()));
-    } else if (op instanceof Op.Nested nested) {
-      request.setRequestTxn(request(nested));
+    switch (op) {
+      case Op.Get get -> request.setRequestRange(KvWire.range(get.range(), get.options()));
+      case Op.Put put -> request.setRequestPut(KvWire.put(put.key(), put.value(), put.options()));
+      case Op.Delete delete ->
+          request.setRequestDeleteRange(KvWire.delete(delete.range(), delete.options()));
+      case Op.Nested nested -> request.setRequestTxn(request(nested));
     }
     return request.build();
   }
@@ -75,26 +79,26 @@ public final class TxnWire {
   }
 
   private static io.cornerstone.protocol.wire.Compare compare(Compare compare) {
-    if (compare instanceof Compare.Absolute absolute) {
-      return compare(absolute.compare());
-    }
-    io.cornerstone.protocol.wire.Compare.Builder request =
-        io.cornerstone.protocol.wire.Compare.newBuilder()
-            .setKey(ByteStrings.of(compare.range().key()))
-            .setRangeEnd(KvWire.end(compare.range()))
-            .setResult(relation(compare.relation()));
-    if (compare instanceof Compare.Version version) {
-      request.setTarget(CompareTarget.VERSION).setVersion(version.version());
-    } else if (compare instanceof Compare.CreateRevision create) {
-      request.setTarget(CompareTarget.CREATE).setCreateRevision(create.revision());
-    } else if (compare instanceof Compare.ModRevision mod) {
-      request.setTarget(CompareTarget.MOD).setModRevision(mod.revision());
-    } else if (compare instanceof Compare.Value value) {
-      request.setTarget(CompareTarget.VALUE).setValue(ByteStrings.of(value.value()));
-    } else if (compare instanceof Compare.Lease lease) {
-      request.setTarget(CompareTarget.LEASE).setLease(lease.lease().value());
-    }
-    return request.build();
+    return switch (compare) {
+      case Compare.CreateRevision c ->
+          target(c, CompareTarget.CREATE).setCreateRevision(c.revision()).build();
+      case Compare.ModRevision c ->
+          target(c, CompareTarget.MOD).setModRevision(c.revision()).build();
+      case Compare.Version c -> target(c, CompareTarget.VERSION).setVersion(c.version()).build();
+      case Compare.Value c ->
+          target(c, CompareTarget.VALUE).setValue(ByteStrings.of(c.value())).build();
+      case Compare.Lease c -> target(c, CompareTarget.LEASE).setLease(c.lease().value()).build();
+      case Compare.Absolute(Compare inner) -> compare(inner);
+    };
+  }
+
+  private static io.cornerstone.protocol.wire.Compare.Builder target(
+      Compare compare, CompareTarget target) {
+    return io.cornerstone.protocol.wire.Compare.newBuilder()
+        .setKey(ByteStrings.of(compare.range().key()))
+        .setRangeEnd(KvWire.end(compare.range()))
+        .setResult(relation(compare.relation()))
+        .setTarget(target);
   }
 
   private static CompareResult relation(Relation relation) {

@@ -65,11 +65,12 @@ final class KvModel implements Model<KvState, Op> {
 
   /** Whether the cluster guarantees a current result. A server treats a transaction likewise. */
   static boolean isLinearizable(Op operation) {
-    if (operation instanceof Op.Get get) {
-      return !get.options().serializable();
-    }
-    return !(operation instanceof Op.Nested txn)
-        || Stream.concat(txn.then().stream(), txn.otherwise().stream())
-            .anyMatch(part -> part instanceof Op.Nested || isLinearizable(part));
+    return switch (operation) {
+      case Op.Get get -> !get.options().serializable();
+      case Op.Put _, Op.Delete _ -> true;
+      case Op.Nested txn ->
+          Stream.concat(txn.then().stream(), txn.otherwise().stream())
+              .anyMatch(part -> part instanceof Op.Nested || isLinearizable(part));
+    };
   }
 }

@@ -48,31 +48,32 @@ final class KvReplay {
 
   /** Applies an operation of unknown outcome: it may take effect from now on. */
   void begin(Op operation) {
-    if (operation instanceof Op.Put put) {
-      Slot slot = slot(put.key());
-      List<Op.Put> pending = new ArrayList<>(slot.pending());
-      pending.add(put);
-      set(put.key(), new Slot(slot.isKnown(), slot.kv(), slot.since(), pending));
-    } else if (operation instanceof Op.Delete delete) {
-      deletes.add(delete.range());
-    } else if (operation instanceof Op.Nested txn) {
-      txn.then().forEach(this::begin);
-      txn.otherwise().forEach(this::begin);
+    switch (operation) {
+      case Op.Put put -> {
+        Slot slot = slot(put.key());
+        List<Op.Put> pending = new ArrayList<>(slot.pending());
+        pending.add(put);
+        set(put.key(), new Slot(slot.isKnown(), slot.kv(), slot.since(), pending));
+      }
+      case Op.Delete delete -> deletes.add(delete.range());
+      case Op.Nested txn -> {
+        txn.then().forEach(this::begin);
+        txn.otherwise().forEach(this::begin);
+      }
+      case Op.Get _ -> {}
     }
   }
 
   /** Applies an operation with its result. */
   void run(Op operation, @Nullable Object result) {
-    if (operation instanceof Op.Get get && result instanceof GetResult found) {
-      get(get, found);
-    } else if (operation instanceof Op.Put put && result instanceof PutResult done) {
-      put(put, done);
-    } else if (operation instanceof Op.Delete delete && result instanceof DeleteResult done) {
-      delete(delete.range(), delete.options().prevKv(), done);
-    } else if (operation instanceof Op.Nested txn && result instanceof TxnResult done) {
-      txn(txn, done);
-    } else {
-      throw new IllegalArgumentException("not a result of " + operation + ": " + result);
+    switch (operation) {
+      case Op.Get get when result instanceof GetResult found -> get(get, found);
+      case Op.Put put when result instanceof PutResult done -> put(put, done);
+      case Op.Delete delete when result instanceof DeleteResult done ->
+          delete(delete.range(), delete.options().prevKv(), done);
+      case Op.Nested txn when result instanceof TxnResult done -> txn(txn, done);
+      case Op.Get _, Op.Put _, Op.Delete _, Op.Nested _ ->
+          throw new IllegalArgumentException("not a result of " + operation + ": " + result);
     }
   }
 
@@ -246,17 +247,21 @@ final class KvReplay {
   }
 
   private static boolean holds(Compare compare, @Nullable KeyValue kv) {
-    if (compare instanceof Compare.Value value) {
-      return kv != null && matches(kv.value().compareTo(value.value()), compare.relation());
-    } else if (compare instanceof Compare.Version version) {
-      return matches(kv == null ? 0 : kv.version(), version.version(), compare.relation());
-    } else if (compare instanceof Compare.CreateRevision created) {
-      return matches(kv == null ? 0 : kv.createRevision(), created.revision(), compare.relation());
-    } else if (compare instanceof Compare.ModRevision mod) {
-      return matches(kv == null ? 0 : kv.modRevision(), mod.revision(), compare.relation());
-    }
-    LeaseId lease = ((Compare.Lease) compare).lease();
-    return matches(kv == null ? 0 : kv.lease().value(), lease.value(), compare.relation());
+    Relation relation = compare.relation();
+    return switch (compare) {
+      case Compare.Value(_, _, Bytes value) ->
+          kv != null && matches(kv.value().compareTo(value), relation);
+      case Compare.Version(_, _, long version) ->
+          matches(kv == null ? 0 : kv.version(), version, relation);
+      case Compare.CreateRevision(_, _, long created) ->
+          matches(kv == null ? 0 : kv.createRevision(), created, relation);
+      case Compare.ModRevision(_, _, long modified) ->
+          matches(kv == null ? 0 : kv.modRevision(), modified, relation);
+      case Compare.Lease(_, _, LeaseId lease) ->
+          matches(kv == null ? 0 : kv.lease().value(), lease.value(), relation);
+      case Compare.Absolute _ ->
+          throw new IllegalArgumentException("its key may have another prefix");
+    };
   }
 
   private static boolean matches(long stored, long given, Relation relation) {

@@ -17,14 +17,15 @@ final class KvText {
   private KvText() {}
 
   static String of(Op operation) {
-    if (operation instanceof Op.Get get) {
-      return "get " + of(get.range());
-    } else if (operation instanceof Op.Put put) {
-      return "put " + put.key() + " = " + put.value();
-    } else if (operation instanceof Op.Delete delete) {
-      return "delete " + of(delete.range());
-    }
-    Op.Nested txn = (Op.Nested) operation;
+    return switch (operation) {
+      case Op.Get get -> "get " + of(get.range());
+      case Op.Put put -> "put " + put.key() + " = " + put.value();
+      case Op.Delete delete -> "delete " + of(delete.range());
+      case Op.Nested txn -> txn(txn);
+    };
+  }
+
+  private static String txn(Op.Nested txn) {
     String conditions =
         txn.compares().stream().map(KvText::of).collect(Collectors.joining(" and "));
     return (conditions.isEmpty() ? "txn: " : "if " + conditions + ": ")
@@ -58,18 +59,15 @@ final class KvText {
           case LESS -> " < ";
           case NOT_EQUAL -> " ≠ ";
         };
-    if (compare instanceof Compare.Value value) {
-      return key + relation + value.value();
-    } else if (compare instanceof Compare.Version version) {
-      return "version of " + key + relation + version.version();
-    } else if (compare instanceof Compare.CreateRevision created) {
-      return "createRevision of " + key + relation + created.revision();
-    } else if (compare instanceof Compare.ModRevision mod) {
-      return "modRevision of " + key + relation + mod.revision();
-    } else if (compare instanceof Compare.Lease lease) {
-      return "lease of " + key + relation + lease.lease();
-    }
-    return of(((Compare.Absolute) compare).compare());
+    return switch (compare) {
+      case Compare.Value value -> key + relation + value.value();
+      case Compare.Version version -> "version of " + key + relation + version.version();
+      case Compare.CreateRevision created ->
+          "createRevision of " + key + relation + created.revision();
+      case Compare.ModRevision mod -> "modRevision of " + key + relation + mod.revision();
+      case Compare.Lease lease -> "lease of " + key + relation + lease.lease();
+      case Compare.Absolute(Compare inner) -> of(inner);
+    };
   }
 
   static String result(Op operation, Object result) {

@@ -34,13 +34,11 @@ final class Results {
 
   /** The result of an operation of a transaction. */
   static Object of(OpResult part) {
-    if (part instanceof OpResult.Get get) {
-      return get.result();
-    } else if (part instanceof OpResult.Put put) {
-      return put.result();
-    } else if (part instanceof OpResult.Delete delete) {
-      return delete.result();
-    }
-    return ((OpResult.Nested) part).result();
+    return switch (part) {
+      case OpResult.Get get -> get.result();
+      case OpResult.Put put -> put.result();
+      case OpResult.Delete delete -> delete.result();
+      case OpResult.Nested nested -> nested.result();
+    };
   }
 }

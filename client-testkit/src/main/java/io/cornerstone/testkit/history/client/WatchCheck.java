@@ -53,24 +53,22 @@ final class WatchCheck {
   }
 
   private void addWrites(Op operation, Object result, long revision) {
-    if (operation instanceof Op.Put put) {
-      if (put.options().ignoreValue()) {
-        vagueKeys.add(put.key());
-      } else {
-        add(new Change(revision, put.key(), Optional.of(put.value())));
+    switch (operation) {
+      case Op.Put put when put.options().ignoreValue() -> vagueKeys.add(put.key());
+      case Op.Put put -> add(new Change(revision, put.key(), Optional.of(put.value())));
+      case Op.Delete delete when result instanceof DeleteResult done && done.deleted() > 0 -> {
+        done.prevKvs().forEach(kv -> add(new Change(revision, kv.key(), Optional.empty())));
+        if (delete.range().isSingle()) {
+          add(new Change(revision, delete.range().key(), Optional.empty()));
+        }
       }
-    } else if (operation instanceof Op.Delete delete
-        && result instanceof DeleteResult done
-        && done.deleted() > 0) {
-      done.prevKvs().forEach(kv -> add(new Change(revision, kv.key(), Optional.empty())));
-      if (delete.range().isSingle()) {
-        add(new Change(revision, delete.range().key(), Optional.empty()));
+      case Op.Nested txn when result instanceof TxnResult done -> {
+        List<Op> branch = done.succeeded() ? txn.then() : txn.otherwise();
+        for (int i = 0; i < done.results().size(); i++) {
+          addWrites(branch.get(i), Results.of(done.results().get(i)), revision);
+        }
       }
-    } else if (operation instanceof Op.Nested txn && result instanceof TxnResult done) {
-      List<Op> branch = done.succeeded() ? txn.then() : txn.otherwise();
-      for (int i = 0; i < done.results().size(); i++) {
-        addWrites(branch.get(i), Results.of(done.results().get(i)), revision);
-      }
+      case Op.Get _, Op.Delete _, Op.Nested _ -> {}
     }
   }
 
@@ -80,15 +78,19 @@ final class WatchCheck {
   }
 
   private void addPending(Op operation) {
-    if (operation instanceof Op.Put put) {
-      writtenKeys.add(put.key());
-      if (put.options().ignoreValue()) {
-        vagueKeys.add(put.key());
+    switch (operation) {
+      case Op.Put put -> {
+        writtenKeys.add(put.key());
+        if (put.options().ignoreValue()) {
+          vagueKeys.add(put.key());
+        }
+        pending.merge(Map.entry(put.key(), put.value()), 1, Integer::sum);
       }
-      pending.merge(Map.entry(put.key(), put.value()), 1, Integer::sum);
-    } else if (operation instanceof Op.Nested txn) {
-      txn.then().forEach(this::addPending);
-      txn.otherwise().forEach(this::addPending);
+      case Op.Nested txn -> {
+        txn.then().forEach(this::addPending);
+        txn.otherwise().forEach(this::addPending);
+      }
+      case Op.Get _, Op.Delete _ -> {}
     }
   }
 

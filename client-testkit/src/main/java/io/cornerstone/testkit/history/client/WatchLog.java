@@ -94,7 +94,10 @@ public final class WatchLog {
       return;
     }
     Optional<Bytes> value =
-        event instanceof WatchEvent.Put put ? Optional.of(put.kv().value()) : Optional.empty();
+        switch (event) {
+          case WatchEvent.Put put -> Optional.of(put.kv().value());
+          case WatchEvent.Delete _ -> Optional.empty();
+        };
     add(new Change(event.modRevision(), event.key(), value), batch);
   }
 

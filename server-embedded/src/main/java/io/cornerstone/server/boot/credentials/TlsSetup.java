@@ -236,9 +236,10 @@ public final class TlsSetup {
     if (identity.isEmpty()) {
       return null;
     }
-    return identity.get() instanceof TlsIdentity.Files files
-        ? keyFiles(files.certificate(), files.key())
-        : Source.inMemory(((TlsIdentity.InMemory) identity.get()).entry());
+    return switch (identity.get()) {
+      case TlsIdentity.Files(Path certificate, Path key) -> keyFiles(certificate, key);
+      case TlsIdentity.InMemory(PrivateKeyEntry entry) -> Source.inMemory(entry);
+    };
   }
 
   private static Source<PrivateKeyEntry> keyFiles(Path certificate, Path key) {
