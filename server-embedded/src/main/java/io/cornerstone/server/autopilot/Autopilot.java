@@ -28,6 +28,7 @@ import io.cornerstone.server.autopilot.report.Profile;
 import io.cornerstone.server.autopilot.report.Rank;
 import io.cornerstone.server.autopilot.report.Report;
 import io.cornerstone.server.autopilot.splitbrain.Rivalry;
+import io.cornerstone.server.autopilot.splitbrain.SplitBrainRule;
 import io.cornerstone.server.autopilot.state.BootstrapConfig;
 import io.cornerstone.server.autopilot.state.PaxosRequest;
 import io.cornerstone.server.autopilot.state.Phase;
@@ -446,7 +447,8 @@ public final class Autopilot {
       // Only a leader may say this. As long as there is none, an election may need this vote.
       stalls.memberRemoved(now);
       own.removed(
-          MemberInfo.contains(leader.members(), own.id()), seniority.isOfAnotherLineage(leader));
+          MemberInfo.contains(leader.members(), own.id()),
+          SplitBrainRule.isOfAnotherLineage(seniority.lineage(), leader.rank().lineage()));
     } else if (MemberInfo.contains(leader.members(), own.id())) {
       binding.resume(now);
       if (!departure.hasBegun() || own.isFounder()) {

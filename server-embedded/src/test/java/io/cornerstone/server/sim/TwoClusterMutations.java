@@ -46,13 +46,13 @@ final class TwoClusterMutations {
           ServerBug.ofScripted(
               "the younger cluster goes on",
               ServerBug.EXPLORATION,
-              "autopilot/report/Rank.java",
-              "served >= other.served",
-              "served <= other.served"),
+              "autopilot/splitbrain/SplitBrainRule.java",
+              "one.served() >= other.served()",
+              "one.served() <= other.served()"),
           ServerBug.ofScripted(
               "a recovery gives no rank",
               ServerBug.RETURNS,
-              "autopilot/report/Rank.java",
+              "autopilot/splitbrain/SplitBrainRule.java",
               "if (haveSameId && ",
               "if (false && "),
           ServerBug.ofScripted(
@@ -77,8 +77,8 @@ final class TwoClusterMutations {
               "voters that have served again delete their data",
               ServerBug.RETURNS,
               "autopilot/splitbrain/Rivalry.java",
-              "seniority.hasServedBeside(leader)",
-              "false"),
+              "|| hasServedBeside(leader)",
+              "|| false"),
           ServerBug.ofScripted(
               "a backup stops a cluster during its election",
               ServerBug.RETURNS,

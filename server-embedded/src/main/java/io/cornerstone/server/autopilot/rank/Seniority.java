@@ -14,6 +14,7 @@ import io.cornerstone.server.autopilot.state.Phase;
 import io.cornerstone.server.autopilot.voters.LeaderView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Keeps the {@link Rank} of an instance's cluster across changes of the leader.
@@ -108,10 +109,11 @@ public final class Seniority {
   private void collect(List<MemberInfo> voters, long now) {
     final RankRule.Decision decision =
         RankRule.decide(ranksOf(voters, now), voters.size(), now - lastTerm.beganAt(), timing);
-    if (decision instanceof RankRule.Keep keep) {
-      settle(keep.lineage(), keep.served(), now);
-    } else if (decision instanceof RankRule.Resume resume) {
-      settle(resume.lineage().resumed(effects.wallMillis()), resume.served(), now);
+    switch (decision) {
+      case RankRule.Wait _ -> {}
+      case RankRule.Keep(Lineage kept, long served) -> settle(kept, served, now);
+      case RankRule.Resume(Lineage latest, long served) ->
+          settle(latest.resumed(effects.wallMillis()), served, now);
     }
   }
 
@@ -149,14 +151,22 @@ public final class Seniority {
     }
   }
 
-  /** A leader with the same cluster id has answered, which may belong to another history. */
-  public void sawLeader(Report leader, long now) {
-    // A recovery waits for longer than this without a leader.
-    final boolean hasOwnLeader =
-        reign != NO_REIGN && now - service.confirmedAt() <= timing.leaderless();
-    if (hasOwnLeader && compareRecovery(leader) > 0) {
-      hasServedBesideRecovery = true;
-    }
+  /** Returns the time since this instance's leader was last confirmed; empty if it has none. */
+  public OptionalLong sinceLeader(long now) {
+    return reign == NO_REIGN ? OptionalLong.empty() : OptionalLong.of(now - service.confirmedAt());
+  }
+
+  public boolean isUnbroken(long now) {
+    return service.isUnbroken(timing, now);
+  }
+
+  /** This instance still has a leader, and sees that of a later recovery. */
+  public void servedBesideRecovery() {
+    hasServedBesideRecovery = true;
+  }
+
+  public boolean hasServedBesideRecovery() {
+    return hasServedBesideRecovery;
   }
 
   /**
@@ -164,35 +174,7 @@ public final class Seniority {
    * than this one, a negative number for an earlier one, and else 0.
    */
   public int compareRecovery(Report other) {
-    return Long.compare(other.rank().lineage().recoveredAt(), lineage.recoveredAt());
-  }
-
-  /** Whether this instance's member may hold writes that it has confirmed beside this leader. */
-  public boolean hasServedBeside(Report leader) {
-    return leader.bid() != null
-        && ((hasServedBesideRecovery && compareRecovery(leader) > 0)
-            || lineage.hasResumedBeside(leader.rank().lineage()));
-  }
-
-  /**
-   * Whether a recovery or a break separates this instance's member from the leader. The member may
-   * then hold writes that the leader lacks, even if nothing shows that it has served beside it.
-   */
-  public boolean isOfAnotherLineage(Report leader) {
-    final Rank rank = leader.rank();
-    if (rank.lineage().equals(lineage)) {
-      return false;
-    }
-    // A data directory may have no stored lineage.
-    return !lineage.equals(Lineage.UNKNOWN) || rank.lineage().recoveredAt() != 0;
-  }
-
-  /** Whether this instance, or another one with its lineage, has had no break. */
-  public boolean hasLineageServedLately(long now) {
-    return service.isUnbroken(timing, now)
-        || contacts.of(own.clusterId(), timing.fresh(), now).stream()
-            .map(Report::rank)
-            .anyMatch(rank -> rank.isUnbroken() && rank.lineage().equals(lineage));
+    return other.rank().lineage().compareRecovery(lineage);
   }
 
   /** This instance's member has become the only voter. */

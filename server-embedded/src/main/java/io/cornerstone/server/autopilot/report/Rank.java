@@ -39,14 +39,6 @@ public record Rank(long reign, Lineage lineage, long served, boolean isStopped, 
     return served != BROKEN;
   }
 
-  /** Whether this cluster goes on rather than the other. In a tie, that is true of both. */
-  public boolean outranks(Rank other, boolean haveSameId) {
-    if (haveSameId && lineage.recoveredAt() != other.lineage.recoveredAt()) {
-      return lineage.recoveredAt() > other.lineage.recoveredAt();
-    }
-    return served >= other.served;
-  }
-
   Rank with(Bid next) {
     return new Rank(reign, lineage, served, isStopped, next);
   }

@@ -182,7 +182,7 @@ final class Meetings {
       return bid(Step.APART);
     }
     if (Objects.requireNonNull(rank.bid()).step() != Step.OFFER
-        || !seniority.rank(now).outranks(rank, hasSameId(caller))) {
+        || !SplitBrainRule.outranks(seniority.rank(now), rank, hasSameId(caller))) {
       return bid(Step.WILLING);
     }
     // If offers cross, only one of the leaders may withdraw its own, or neither would ever stop.
@@ -217,7 +217,7 @@ final class Meetings {
       meeting.firstOwnView = views;
     }
     // The answer is younger than the question, so in a close race both leaders make an offer.
-    meeting.isOutranked = rank.outranks(asked, hasSameId(meeting.other));
+    meeting.isOutranked = SplitBrainRule.outranks(rank, asked, hasSameId(meeting.other));
     return wasOffered && meeting.bid().step() == Step.ACCEPT && now - sentAt <= timing.answer();
   }
 

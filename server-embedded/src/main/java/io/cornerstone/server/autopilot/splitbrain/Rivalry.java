@@ -16,6 +16,7 @@ import io.cornerstone.server.autopilot.report.Rank;
 import io.cornerstone.server.autopilot.report.Report;
 import io.cornerstone.server.autopilot.state.Phase;
 import io.cornerstone.server.autopilot.voters.LeaderView;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -125,7 +126,13 @@ public final class Rivalry {
     if (leader.run() == around.self().run()) {
       return false;
     }
-    seniority.sawLeader(leader, now);
+    if (SplitBrainRule.servesBesideRecovery(
+        seniority.lineage(),
+        seniority.sinceLeader(now),
+        leader.rank().lineage(),
+        around.timing())) {
+      seniority.servedBesideRecovery();
+    }
     if (recovery.isDecided() || isLeading) {
       return true;
     }
@@ -148,8 +155,15 @@ public final class Rivalry {
         && reply.standing() != Standing.REMOVED
         && !MemberInfo.contains(leader.members(), own.id())
         && seniority.compareRecovery(leader) == 0
-        && seniority.isOfAnotherLineage(leader)
-        && seniority.hasLineageServedLately(now);
+        && SplitBrainRule.isOfAnotherLineage(seniority.lineage(), leader.rank().lineage())
+        && SplitBrainRule.hasLineageServedLately(
+            seniority.lineage(), seniority.isUnbroken(now), freshRanks(now));
+  }
+
+  private List<Rank> freshRanks(long now) {
+    return around.contacts().of(own.clusterId(), around.timing().fresh(), now).stream()
+        .map(Report::rank)
+        .toList();
   }
 
   /**
@@ -188,11 +202,16 @@ public final class Rivalry {
       if (leader.bid() == null) {
         return false; // A new leader does not know its lineage for a moment.
       }
-      if (standing == Standing.STRANGER || seniority.hasServedBeside(leader)) {
+      if (standing == Standing.STRANGER || hasServedBeside(leader)) {
         halt.keepDataFrom(leader, revision, now);
         return false;
       }
     }
     return true;
+  }
+
+  private boolean hasServedBeside(Report leader) {
+    return SplitBrainRule.hasServedBeside(
+        seniority.lineage(), seniority.hasServedBesideRecovery(), leader.rank());
   }
 }

@@ -22,9 +22,9 @@ public record Lineage(long recoveredAt, long resumedAt) implements Comparable<Li
     return Math.max(wallMillis, Math.max(recoveredAt, resumedAt) + 1);
   }
 
-  /** Whether this history has begun to serve again after the other one had branched off. */
-  public boolean hasResumedBeside(Lineage other) {
-    return resumedAt > (other.recoveredAt > recoveredAt ? other.recoveredAt : other.resumedAt);
+  /** Is positive if this history has a later recovery than the other, and 0 for the same one. */
+  public int compareRecovery(Lineage other) {
+    return Long.compare(recoveredAt, other.recoveredAt);
   }
 
   @Override
