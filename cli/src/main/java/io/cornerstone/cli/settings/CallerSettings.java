@@ -10,6 +10,6 @@ final class CallerSettings {
 
   /** Lets the server's messages name the flags, variables or keys instead of Java calls. */
   static TlsConfig named(TlsConfig clientTls, FlagValues values) {
-    return UserForm.set(clientTls, values::name);
+    return UserForm.set(clientTls, setting -> values.name(setting.flag()));
   }
 }

@@ -5,6 +5,7 @@ import io.cornerstone.server.ListenerConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.TlsConfig;
 import io.cornerstone.server.boot.credentials.TlsSetup;
+import io.cornerstone.server.env.Setting;
 import io.cornerstone.server.instance.SeedLookup;
 import java.net.URI;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ public record CallerRules(
     final ListenerConfig on = config.listeners();
     return new CallerRules(
         config.clientTls(),
-        PortNames.ofClients(UserForm.of(config), "listen-client-urls"),
+        PortNames.ofClients(UserForm.of(config), Setting.LISTEN_CLIENT_URLS),
         concat(on.clientUrls(), on.httpUrls()),
         on.metricsUrls(),
         /* verifiesMembers= */ false);
@@ -52,7 +53,7 @@ public record CallerRules(
   static CallerRules ofProxy(TlsConfig tls, URI url, List<URI> metricsUrls) {
     return new CallerRules(
         tls,
-        PortNames.ofClients(UserForm.ofProxy(tls), "listen-addr"),
+        PortNames.ofClients(UserForm.ofProxy(tls), Setting.LISTEN_ADDR),
         List.of(url),
         metricsUrls,
         /* verifiesMembers= */ false);

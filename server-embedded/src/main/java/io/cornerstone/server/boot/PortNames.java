@@ -1,5 +1,6 @@
 package io.cornerstone.server.boot;
 
+import io.cornerstone.server.env.Setting;
 import io.cornerstone.server.env.SettingNames;
 
 /** The names of one port's settings, for messages. */
@@ -12,27 +13,27 @@ public record PortNames(
     String allowedHosts,
     String allowedNames) {
   /**
-   * @param urlsFlag differs between a member and a proxy
+   * @param urls differs between a member and a proxy
    */
-  static PortNames ofClients(SettingNames names, String urlsFlag) {
+  static PortNames ofClients(SettingNames names, Setting urls) {
     return new PortNames(
-        names.of(urlsFlag),
-        names.of("cert-file"),
-        names.of("trusted-ca-file"),
-        names.of("client-cert-auth"),
-        names.of("client-crl-file"),
-        names.of("client-cert-allowed-hostname"),
-        names.of("client-transport-security.allowed-cn")); // Only a file can set it.
+        names.of(urls),
+        names.of(Setting.CERT_FILE),
+        names.of(Setting.TRUSTED_CA_FILE),
+        names.of(Setting.CLIENT_CERT_AUTH),
+        names.of(Setting.CLIENT_CRL_FILE),
+        names.of(Setting.CLIENT_CERT_ALLOWED_HOSTNAME),
+        names.of(Setting.CLIENT_CERT_ALLOWED_CN)); // Only a file can set it.
   }
 
   static PortNames ofPeers(SettingNames names) {
     return new PortNames(
-        names.of("listen-peer-urls"),
-        names.of("peer-cert-file"),
-        names.of("peer-trusted-ca-file"),
-        names.of("peer-client-cert-auth"),
-        names.of("peer-crl-file"),
-        names.of("peer-cert-allowed-hostname"),
-        names.of("peer-cert-allowed-cn"));
+        names.of(Setting.LISTEN_PEER_URLS),
+        names.of(Setting.PEER_CERT_FILE),
+        names.of(Setting.PEER_TRUSTED_CA_FILE),
+        names.of(Setting.PEER_CLIENT_CERT_AUTH),
+        names.of(Setting.PEER_CRL_FILE),
+        names.of(Setting.PEER_CERT_ALLOWED_HOSTNAME),
+        names.of(Setting.PEER_CERT_ALLOWED_CN));
   }
 }

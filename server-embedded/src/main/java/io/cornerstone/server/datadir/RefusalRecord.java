@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.DiskFile;
 import io.cornerstone.server.env.RefusedStartException;
+import io.cornerstone.server.env.Setting;
 import io.cornerstone.server.env.SettingNames;
 import io.cornerstone.server.wal.Wal;
 import java.io.IOException;
@@ -82,10 +83,7 @@ public final class RefusalRecord {
             + " done so, and start it with %s. If the others have lost their majority for good,"
             + " first start one of them with %s. %s")
         .formatted(
-            id,
-            names.of("initial-cluster-state=existing"),
-            names.of("force-new-cluster"),
-            wayOut());
+            id, names.of(Setting.JOINS_EXISTING), names.of(Setting.FORCE_NEW_CLUSTER), wayOut());
   }
 
   boolean exists() throws IOException {

@@ -13,7 +13,7 @@ public class RefusedStartException extends IOException {
   private final transient Function<SettingNames, String> text;
 
   public RefusedStartException(Function<SettingNames, String> text) {
-    super(text.apply(flag -> "--" + flag));
+    super(text.apply(setting -> "--" + setting.flag()));
     this.text = text;
   }
 

@@ -6,9 +6,5 @@ package io.cornerstone.server.env;
  */
 @FunctionalInterface
 public interface SettingNames {
-  /**
-   * @param flag the name of the setting's flag, such as {@code cluster-name}, or that name with a
-   *     value, such as {@code initial-cluster-state=existing}
-   */
-  String of(String flag);
+  String of(Setting setting);
 }

@@ -78,6 +78,6 @@ public interface Host {
 
   /** Returns the names of the settings in messages. */
   default SettingNames settingNames() {
-    return flag -> "--" + flag;
+    return setting -> "--" + setting.flag();
   }
 }

@@ -4,6 +4,7 @@ import io.cornerstone.server.backup.SnapshotFile;
 import io.cornerstone.server.env.Disk;
 import io.cornerstone.server.env.RefusedStartException;
 import io.cornerstone.server.env.ServerLog;
+import io.cornerstone.server.env.Setting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -188,7 +189,7 @@ public record SnapshotFolder(Disk disk, Path path, String clusterName, boolean i
         ("the new cluster starts from the snapshot file %s, which this instance lacks%s: share"
                 + " the folder among all instances; or, to start without that data, set %s to"
                 + " false, and start all instances with empty data directories")
-            .formatted(name, place, names.of("restore-snapshot")));
+            .formatted(name, place, names.of(Setting.RESTORE_SNAPSHOT)));
   }
 
   SnapshotFile open(String name) throws IOException {

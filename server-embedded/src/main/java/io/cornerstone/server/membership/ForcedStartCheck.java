@@ -2,6 +2,7 @@ package io.cornerstone.server.membership;
 
 import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.env.RefusedStartException;
+import io.cornerstone.server.env.Setting;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import java.io.IOException;
 import java.net.URI;
@@ -42,7 +43,7 @@ public final class ForcedStartCheck {
           ("a new cluster is not forced, because these voters still run and make a quorum with"
                   + " this member: %s. To rejoin them, start without %s. To give them up, stop"
                   + " them first. To make a copy of the cluster, restore a snapshot")
-              .formatted(voters, names.of("force-new-cluster")));
+              .formatted(voters, names.of(Setting.FORCE_NEW_CLUSTER)));
     }
   }
 }

@@ -4,6 +4,7 @@ import io.cornerstone.protocol.wire.Member;
 import io.cornerstone.server.datadir.InitialCluster;
 import io.cornerstone.server.datadir.RefusedIdException;
 import io.cornerstone.server.env.RefusedStartException;
+import io.cornerstone.server.env.Setting;
 import io.cornerstone.server.env.SettingNames;
 import io.cornerstone.server.peer.ClusterIntroduction;
 import java.io.IOException;
@@ -86,7 +87,9 @@ public final class ServedCheck {
                     + " \"cornerstone ctl member remove %1$x\" and %s. If the others have lost their"
                     + " majority for good, first start one of them with %s")
                 .formatted(
-                    member.getID(), addition(name, member, names), names.of("force-new-cluster")));
+                    member.getID(),
+                    addition(name, member, names),
+                    names.of(Setting.FORCE_NEW_CLUSTER)));
   }
 
   private static RefusedIdException removed(Member self, ClusterIntroduction cluster) {
@@ -113,7 +116,6 @@ public final class ServedCheck {
   }
 
   private static String startAsAdded(SettingNames names) {
-    return "start it with an empty data directory and "
-        + names.of("initial-cluster-state=existing");
+    return "start it with an empty data directory and " + names.of(Setting.JOINS_EXISTING);
   }
 }

@@ -81,7 +81,7 @@ class MemberKeeperTest {
   }
 
   private MemberKeeper keeper() {
-    final SettingNames names = flag -> "my." + flag;
+    final SettingNames names = setting -> "my." + setting.flag();
     final SimScheduler threads =
         new SimScheduler(
             events,

@@ -8,6 +8,7 @@ import io.cornerstone.server.MaintenanceConfig;
 import io.cornerstone.server.ServerConfig;
 import io.cornerstone.server.ServerStartException;
 import io.cornerstone.server.boot.UserForm;
+import io.cornerstone.server.env.Setting;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,8 +22,8 @@ final class EmbeddedStart {
   private static final Log LOG = Log.of(EmbeddedStart.class);
 
   /** The settings that the server demands, and whose properties have the names of their flags. */
-  private static final Set<String> PROPERTIES =
-      Set.of("cluster-name", "data-dir", "restore-snapshot");
+  private static final Set<Setting> PROPERTIES =
+      Set.of(Setting.CLUSTER_NAME, Setting.DATA_DIR, Setting.RESTORE_SNAPSHOT);
 
   private EmbeddedStart() {}
 
@@ -47,10 +48,10 @@ final class EmbeddedStart {
     return config.withClientTls(
         UserForm.set(
             config.clientTls(),
-            flag ->
-                PROPERTIES.contains(flag)
-                    ? "cornerstone.embedded." + flag
-                    : UserForm.of(config).of(flag)));
+            setting ->
+                PROPERTIES.contains(setting)
+                    ? "cornerstone.embedded." + setting.flag()
+                    : UserForm.of(config).of(setting)));
   }
 
   private static SetupException needsJoin(String name) {
