@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +18,7 @@ final class Difference<V> {
   private static final int UNDECODABLE_MAX = 1_000;
 
   private final Map<Bytes, CacheChange<V>> changes = new LinkedHashMap<>();
-  private final Map<Bytes, CacheContent.Undecodable> undecodable = new LinkedHashMap<>();
+  private final SequencedMap<Bytes, CacheContent.Undecodable> undecodable = new LinkedHashMap<>();
   private @Nullable CacheState state;
 
   void add(Notice<V> notice) {
@@ -34,7 +35,7 @@ final class Difference<V> {
     undecodable.remove(version.key());
     undecodable.put(version.key(), version);
     if (undecodable.size() > UNDECODABLE_MAX) {
-      undecodable.remove(undecodable.keySet().iterator().next());
+      undecodable.pollFirstEntry();
     }
   }
 

@@ -38,17 +38,7 @@ final class MinimalStage<T extends @Nullable Object> extends CompletableFuture<T
 
   @Override
   public CompletableFuture<T> toCompletableFuture() {
-    CompletableFuture<T> future = new ParkingFuture<>();
-    var _ =
-        copy() // A copy wraps a failure in a CompletionException.
-            .whenComplete((value, failure) -> {
-              if (failure == null) {
-                future.complete(value);
-              } else {
-                future.completeExceptionally(failure);
-              }
-            });
-    return future;
+    return ParkingFuture.relaying(copy()); // A copy wraps a failure in a CompletionException.
   }
 
   @Override

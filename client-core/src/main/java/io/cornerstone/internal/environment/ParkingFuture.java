@@ -68,17 +68,22 @@ public class ParkingFuture<T> extends CompletableFuture<T> {
     try {
       return stage.toCompletableFuture();
     } catch (UnsupportedOperationException refused) {
-      CompletableFuture<U> future = new ParkingFuture<>();
-      var _ =
-          stage.whenComplete((value, failure) -> {
-            if (failure == null) {
-              future.complete(value);
-            } else {
-              future.completeExceptionally(failure);
-            }
-          });
-      return future;
+      return relaying(stage);
     }
+  }
+
+  /** Unlike {@link #following}, needs only {@code whenComplete}, and does not wrap a failure. */
+  static <U> CompletableFuture<U> relaying(CompletionStage<U> stage) {
+    CompletableFuture<U> future = new ParkingFuture<>();
+    var _ =
+        stage.whenComplete((value, failure) -> {
+          if (failure == null) {
+            future.complete(value);
+          } else {
+            future.completeExceptionally(failure);
+          }
+        });
+    return future;
   }
 
   @Override

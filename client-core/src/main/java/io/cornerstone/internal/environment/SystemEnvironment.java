@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 public abstract class SystemEnvironment implements Environment {
   private static final long IDLE_SECONDS = 1;
 
-  /** The user may supply the callback executor, so a callback is not known by its thread. */
+  /**
+   * The user may supply the callback executor, so a callback is not known by its thread. This is no
+   * scoped value, since a subtask that a callback forks has a thread of its own, and may block.
+   */
   private static final ThreadLocal<Boolean> IS_IN_CALLBACK = new ThreadLocal<>();
 
   private final LeaseWork leaseWork = new LeaseWork(this);

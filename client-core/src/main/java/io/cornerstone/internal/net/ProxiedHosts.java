@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ public final class ProxiedHosts {
 
   /** By host and port; the oldest lookup comes first. */
   @GuardedBy("ProxiedHosts.class")
-  private static final Map<String, String> PROXIES = new LinkedHashMap<>();
+  private static final SequencedMap<String, String> PROXIES = new LinkedHashMap<>();
 
   private ProxiedHosts() {}
 
@@ -31,7 +31,7 @@ public final class ProxiedHosts {
     if (proxy != null) {
       PROXIES.put(key, proxy);
       if (PROXIES.size() > HOSTS_MAX) {
-        PROXIES.remove(PROXIES.keySet().iterator().next());
+        PROXIES.pollFirstEntry();
       }
     }
   }

@@ -53,8 +53,8 @@ final class OtherResolvers {
         }
       };
 
-  /** Set while this thread asks another extension, which may delegate to ours. */
-  private static final ThreadLocal<Boolean> IS_ASKING = new ThreadLocal<>();
+  /** Bound while another extension is asked, which may delegate to ours. */
+  private static final ScopedValue<Boolean> IS_ASKING = ScopedValue.newInstance();
 
   private final Parameter parameter;
   private final ExtensionContext context;
@@ -69,7 +69,7 @@ final class OtherResolvers {
    * declines while the others are asked, so that one that only delegates to it does not count.
    */
   static boolean claim(Parameter parameter, ExtensionContext context) {
-    if (IS_ASKING.get() != null) {
+    if (IS_ASKING.isBound()) {
       return true;
     }
     return (isMarked(parameter) || parameter.getDeclaringExecutable() instanceof Constructor)
@@ -161,13 +161,13 @@ final class OtherResolvers {
 
   /** If the extension cannot answer, an annotation is taken to be meant for it. */
   private boolean supports(Supplier<Object> resolver) {
-    IS_ASKING.set(true);
     try {
-      return ((ParameterResolver) resolver.get()).supportsParameter(new Asked(parameter), context);
+      return ScopedValue.where(IS_ASKING, true)
+          .call(() ->
+              ((ParameterResolver) resolver.get())
+                  .supportsParameter(new Asked(parameter), context));
     } catch (Exception e) { // JUnit rethrows the checked exceptions of a constructor.
       return isMarked(parameter);
-    } finally {
-      IS_ASKING.remove();
     }
   }
 

@@ -41,7 +41,7 @@ final class PageAppender {
   /** Appends a tree page, with overflow pages if needed, and returns its id. */
   long append(int kind, List<Element> elements, int elementBytes) {
     int bytes = PageFormat.HEADER_BYTES + elementBytes;
-    int count = (bytes + PageFormat.PAGE_BYTES - 1) / PageFormat.PAGE_BYTES;
+    int count = Math.ceilDiv(bytes, PageFormat.PAGE_BYTES);
     long id = next;
     next += count;
     if (output != null) {

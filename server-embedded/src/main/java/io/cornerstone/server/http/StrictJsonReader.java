@@ -12,8 +12,9 @@ import java.io.IOException;
 import java.io.StringReader;
 
 /**
- * Reads standard JSON of limited depth and size, also with the older Gson that a framework may
- * choose. Gson has a strict mode since 2.11, and limits the depth since 2.12.
+ * Reads standard JSON of limited depth and size, also with the older Gson that gRPC 1.63 brings,
+ * which can win over ours in a build. Gson has a strict mode since 2.11, and limits the depth since
+ * 2.12.
  */
 final class StrictJsonReader extends JsonReader {
   private static final int DEPTH_MAX = 255;

@@ -22,7 +22,7 @@ final class SectorWindow {
   SectorWindow(DiskFile file) throws IOException {
     this.file = file;
     this.size = file.size();
-    long sectors = Math.max(1, (size + Frame.SECTOR - 1) / Frame.SECTOR);
+    long sectors = Math.max(1, Math.ceilDiv(size, Frame.SECTOR));
     this.bytes = new byte[(int) Math.min(BYTES_MAX, sectors * Frame.SECTOR)];
   }
 

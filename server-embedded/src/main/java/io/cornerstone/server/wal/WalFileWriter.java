@@ -183,7 +183,7 @@ final class WalFileWriter {
    */
   private long fillTarget(long end) {
     long target = Math.max(end, Math.min(end + ahead(end), segmentBytes));
-    return (target + PAGE - 1) / PAGE * PAGE;
+    return Math.ceilDiv(target, PAGE) * PAGE;
   }
 
   private static long ahead(long end) {

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -40,7 +40,7 @@ final class Timelines {
     }
   }
 
-  private final Map<RecipeId, Timeline> followed = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<RecipeId, Timeline> followed = new LinkedHashMap<>(16, 0.75f, true);
   private final Set<Start> starts = new HashSet<>();
 
   /** Returns the state of a recipe; reads it if it is not followed yet. */
@@ -69,7 +69,7 @@ final class Timelines {
     timeline.apply(start.events, now);
     followed.putIfAbsent(id, timeline);
     if (followed.size() > FOLLOWED_MAX) {
-      followed.remove(followed.keySet().iterator().next());
+      followed.pollFirstEntry();
     }
     return State.of(timeline);
   }

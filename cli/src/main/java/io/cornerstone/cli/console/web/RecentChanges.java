@@ -1,7 +1,7 @@
 package io.cornerstone.cli.console.web;
 
 import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.SequencedSet;
 
 /**
  * The ids of the latest changes. A browser sends a POST again if a reused connection breaks before
@@ -12,7 +12,7 @@ final class RecentChanges {
   private static final int IDS_MAX = 1000;
   private static final int ID_CHARS_MAX = 64;
 
-  private final Set<String> ids = new LinkedHashSet<>(); // The oldest first.
+  private final SequencedSet<String> ids = new LinkedHashSet<>(); // The oldest first.
 
   /**
    * Throws a {@link Refusal} if a change with this id has arrived before.
@@ -27,7 +27,7 @@ final class RecentChanges {
       throw new Refusal(Refusal.UNAVAILABLE, "The connection broke before the answer arrived.");
     }
     if (ids.size() > IDS_MAX) {
-      ids.remove(ids.iterator().next());
+      ids.removeFirst();
     }
   }
 }

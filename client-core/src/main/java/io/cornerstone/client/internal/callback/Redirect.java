@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Lets the calls that a thread starts complete on another executor than the callback executor.
  *
  * <p>This is a state of the thread, not an argument, because it must pass through the public
- * interfaces of views and of the user's wrappers.
+ * interfaces of views and of the user's wrappers. It is no scoped value: the calls of a subtask
+ * that a wrapper forks would then complete on the thread that waits for the subtask.
  */
 public record Redirect(Executor callbacks, Executor target) {
   private static final ThreadLocal<@Nullable Redirect> CURRENT = new ThreadLocal<>();

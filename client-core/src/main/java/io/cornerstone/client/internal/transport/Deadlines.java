@@ -61,7 +61,7 @@ final class Deadlines {
   Deadline in(long nanos, Runnable late) {
     lock.lock();
     try {
-      long due = (elapsed() + TimeLimits.nanos(nanos) + TICK_NANOS - 1) / TICK_NANOS * TICK_NANOS;
+      long due = Math.ceilDiv(elapsed() + TimeLimits.nanos(nanos), TICK_NANOS) * TICK_NANOS;
       if (due < timerDue) {
         setTimer(due);
       }

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +66,7 @@ final class EndpointPool {
   private final RedialLimit redials;
   private final NameCacheHint nameCache = new NameCacheHint();
   private final AtomicInteger next = new AtomicInteger();
-  private final ReentrantLock lock = new ReentrantLock();
+  private final Object lock = new Object();
   private volatile List<Endpoint> endpoints = List.of();
   private volatile ConfiguredEndpoints configured = ConfiguredEndpoints.NONE;
   private volatile Set<String> excluded = Set.of();
@@ -150,8 +149,7 @@ final class EndpointPool {
    * @throws IllegalArgumentException if the platform does not support one of the addresses
    */
   void set(Collection<Address> addresses) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       if (closed) {
         return;
       }
@@ -165,8 +163,6 @@ final class EndpointPool {
           unlisted.add(endpoint);
         }
       }
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -177,26 +173,20 @@ final class EndpointPool {
    * @throws IllegalArgumentException if the platform does not support the address
    */
   Endpoint open(Address address) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       Endpoint endpoint = newEndpoint(address);
       unlisted.add(endpoint);
       if (closed) {
         endpoint.shutdownNow();
       }
       return endpoint;
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Closes an endpoint that {@link #open} has created. */
   void close(Endpoint endpoint) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       unlisted.remove(endpoint);
-    } finally {
-      lock.unlock();
     }
     endpoint.shutdownNow();
   }
@@ -389,15 +379,12 @@ final class EndpointPool {
     if (!(endpoint.address() instanceof Address.Tcp) || !endpoint.isConnected() || hasHealthy()) {
       return;
     }
-    lock.lock();
-    try {
+    synchronized (lock) {
       boolean isInUse = !closed && endpoints.contains(endpoint);
       boolean isDue = endpoint.redial == null && failed.isCurrent();
       if (isInUse && isDue && redials.tryAcquire(clock.nanos(), failingSince)) {
         listener.onRedial(failed);
       }
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -450,11 +437,8 @@ final class EndpointPool {
    * @param endUsers runs before the threads end, after which a write to a call would throw
    */
   void shutdownNow(Runnable endUsers) {
-    lock.lock();
-    try {
+    synchronized (lock) {
       closed = true;
-    } finally {
-      lock.unlock();
     }
     // Without the lock, because calls may end on this thread and run their callbacks.
     all().forEach(Endpoint::shutdownNow);
@@ -470,13 +454,10 @@ final class EndpointPool {
 
   /** The endpoints in the list, and the others whose channels may be open. */
   private List<Endpoint> all() {
-    lock.lock();
-    try {
+    synchronized (lock) {
       List<Endpoint> all = new ArrayList<>(endpoints);
       all.addAll(unlisted);
       return all;
-    } finally {
-      lock.unlock();
     }
   }
 
