@@ -11,16 +11,9 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.cornerstone.client.internal.GrpcClient;
-import io.cornerstone.recipes.internal.hold.ReleaseRequests;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.internal.plumbing.Failures;
-import io.cornerstone.recipes.internal.quota.QuotaWarning;
 import io.cornerstone.recipes.internal.shared.ThisProcess;
-import io.cornerstone.recipes.job.internal.JobStore;
-import io.cornerstone.recipes.queue.internal.count.DueItems;
-import io.cornerstone.recipes.queue.internal.count.FrontItems;
-import io.cornerstone.recipes.queue.internal.count.ItemCount;
-import io.cornerstone.recipes.timer.internal.TimerStore;
 import java.time.Instant;
 import java.util.Random;
 import java.util.concurrent.ForkJoinPool;
@@ -62,19 +55,19 @@ class ArchitectureTest {
   }
 
   @Test
-  void ofTheRecipesInternalsOnlyFormatsAndNamedClassesAreUsed() {
+  void ofTheRecipesInternalsOnlyFormatsAndThePackageForOperatorsAreUsed() {
     noClasses()
         .should()
         .dependOnClassesThat(
             resideInAPackage("io.cornerstone.recipes..internal..")
-                .and(not(resideInAPackage("io.cornerstone.recipes..internal.layout..")))
-                // An operator's commands use the same transactions as the recipes.
-                .and(not(belongToAnyOf(JobStore.class, TimerStore.class, ReleaseRequests.class)))
-                // The tools count and warn as the recipes do.
                 .and(
                     not(
-                        belongToAnyOf(
-                            DueItems.class, FrontItems.class, ItemCount.class, QuotaWarning.class)))
+                        resideInAnyPackage(
+                            "io.cornerstone.recipes.internal.operator",
+                            "io.cornerstone.recipes.internal.layout",
+                            "io.cornerstone.recipes.internal.layout.schedule",
+                            "io.cornerstone.recipes.job.internal.layout",
+                            "io.cornerstone.recipes.timer.internal.layout")))
                 .and(not(belongToAnyOf(Arguments.class, Failures.class, ThisProcess.class))))
         .because("the tools work on stored data, and run no recipe through its internals")
         .check(CLASSES);

@@ -56,7 +56,7 @@ class ArchitectureTest {
           "internal\\.(ephemeral|hold|contention|work)|lock\\.internal\\.thread|sync\\.internal\\.barrier",
           "lock|election|queue.*|discovery|group|config.*|pubsub.*|sync|grpc|observe\\..*",
           FACADE
-              + "|internal\\.(coordinator|follow|quota)"
+              + "|internal\\.(coordinator|follow|quota|operator)"
               + "|(lock|election|sync|job|timer|partition|limiter)\\.internal");
 
   /** Public types cannot move. These count as part of another package, with their nested types. */

@@ -16,8 +16,8 @@ import io.cornerstone.client.watch.Watcher;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.internal.text.SizeErrors;
 import io.cornerstone.recipes.ReleaseRequest;
-import io.cornerstone.recipes.internal.hold.ReleaseRequests;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
+import io.cornerstone.recipes.internal.operator.Releases;
 import io.cornerstone.recipes.internal.plumbing.Arguments;
 import io.cornerstone.recipes.session.Session;
 import java.time.Duration;
@@ -368,7 +368,7 @@ public final class Inspector {
     }
     Session session = await(Session.open(client, REQUESTER_TTL));
     CompletableFuture<Boolean> asked =
-        ReleaseRequests.sendTo(session, holder.key(), new ReleaseRequest(reason, grace));
+        Releases.sendTo(session, holder.key(), new ReleaseRequest(reason, grace));
     CompletableFuture<Boolean> result =
         asked
             .handle((done, failure) -> session)

@@ -1,7 +1,7 @@
 package io.cornerstone.cli.inspect;
 
 import io.cornerstone.client.Client;
-import io.cornerstone.recipes.job.internal.JobStore;
+import io.cornerstone.recipes.internal.operator.JobControl;
 
 /** What an operator can do with a job. */
 public enum JobAction {
@@ -27,7 +27,7 @@ public enum JobAction {
    * @param runToken of the run that the operator has seen; ignored unless {@link #isForRun}
    */
   public boolean apply(Client client, RecipeId job, long runToken) {
-    JobStore store = new JobStore(client, job.jobKeys());
+    JobControl store = new JobControl(client, job.jobKeys());
     return Reads.await(
         switch (this) {
           case RUN -> store.runNow();

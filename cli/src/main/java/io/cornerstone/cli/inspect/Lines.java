@@ -13,7 +13,6 @@ import io.cornerstone.cli.inspect.Participant.Role;
 import io.cornerstone.cli.inspect.RecipeId.Shape;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
-import io.cornerstone.recipes.internal.hold.ReleaseRequests;
 import io.cornerstone.recipes.internal.layout.HolderRule;
 import io.cornerstone.recipes.internal.layout.HolderRule.Place;
 import io.cornerstone.recipes.internal.layout.HolderRule.Request;
@@ -22,6 +21,7 @@ import io.cornerstone.recipes.internal.layout.Note;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.RecipeKind;
 import io.cornerstone.recipes.internal.layout.ServiceKeys;
+import io.cornerstone.recipes.internal.operator.Releases;
 import io.cornerstone.recipes.internal.shared.ThisProcess;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -143,7 +143,7 @@ final class Lines {
 
   private boolean isContended(KeyValue kv) {
     return ThisProcess.isDefaultName(kv.value().utf8())
-        || beside(ReleaseRequests.requestKey(kv.key()), kv).isPresent();
+        || beside(Releases.requestKey(kv.key()), kv).isPresent();
   }
 
   private boolean has(String part) {
@@ -200,9 +200,8 @@ final class Lines {
         permits,
         request.note(id.name(), keys),
         Optional.empty(),
-        beside(ReleaseRequests.requestKey(kv.key()), kv)
-            .flatMap(asked -> ReleaseRequests.decode(asked.value())),
-        beside(ReleaseRequests.markerKey(kv.key()), kv).isPresent());
+        beside(Releases.requestKey(kv.key()), kv).flatMap(asked -> Releases.decode(asked.value())),
+        beside(Releases.markerKey(kv.key()), kv).isPresent());
   }
 
   private Optional<Note> note(KeyValue kv) {

@@ -4,7 +4,7 @@ import io.cornerstone.cli.inspect.WorkProblem.Kind;
 import io.cornerstone.recipes.internal.layout.DeliveryCount;
 import io.cornerstone.recipes.internal.layout.StuckRun;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
-import io.cornerstone.recipes.queue.internal.count.FrontItems;
+import io.cornerstone.recipes.internal.operator.QueueMeter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ public record Progress(
   record Facts(
       boolean isOfTimers,
       List<Participant> participants,
-      List<FrontItems.Item> front,
+      List<QueueMeter.Item> front,
       Optional<Instant> firstDueDelayed,
       List<StuckRun> stuck,
       Map<String, Instant> nextRuns) {}
@@ -49,7 +49,7 @@ public record Progress(
   static Progress of(Facts facts, Instant now) {
     Map<String, Instant> dueTimes = new HashMap<>();
     List<Instant> waits = new ArrayList<>(facts.firstDueDelayed().stream().toList());
-    for (FrontItems.Item item : facts.front()) {
+    for (QueueMeter.Item item : facts.front()) {
       item.dueAt().ifPresent(item.isTaken() ? at -> dueTimes.put(item.id(), at) : waits::add);
     }
     Optional<Instant> waitingSince = waits.stream().min(Comparator.naturalOrder());
@@ -136,7 +136,7 @@ public record Progress(
   }
 
   /** A delivery that is in progress has not reported its end either, but is no death. */
-  private static boolean isSuspect(FrontItems.Item item) {
+  private static boolean isSuspect(QueueMeter.Item item) {
     DeliveryCount count = DeliveryCount.of(item.entry().value());
     int deaths = count.unreported() - (item.isTaken() ? 1 : 0);
     return new DeliveryCount(count.deliveries(), deaths).isSuspect(delivery -> false);

@@ -14,9 +14,7 @@ import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.QueueKeys.ItemPart;
 import io.cornerstone.recipes.internal.layout.QueueKeys.SessionPart;
 import io.cornerstone.recipes.internal.layout.StuckRun;
-import io.cornerstone.recipes.queue.internal.count.DueItems;
-import io.cornerstone.recipes.queue.internal.count.FrontItems;
-import io.cornerstone.recipes.queue.internal.count.ItemCount;
+import io.cornerstone.recipes.internal.operator.QueueMeter;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,8 +38,6 @@ final class Queues {
   private final Instant now;
   private final List<Participant> participants;
   private final List<String> taken;
-
-  private record Counts(long ready, long delayed, long dead) {}
 
   private Queues(Client client, RecipeId id, Reads.Keys keys, Instant now) {
     this.client = client;
@@ -79,31 +75,17 @@ final class Queues {
     List<Op> reads = new ArrayList<>();
     reads.add(
         Op.get(delayed, GetOptions.DEFAULT.withRevision(revision).withLimit(DELAYED_READ_MAX)));
-    reads.add(DueItems.read(layout, delayed.key(), now, revision));
-    ItemCount ready = ItemCount.addTo(reads, client, layout, ItemPart.READY, revision);
-    ItemCount later = ItemCount.addTo(reads, client, layout, ItemPart.LATER, revision);
-    ItemCount dead = ItemCount.addTo(reads, client, layout, ItemPart.DEAD, revision);
+    QueueMeter meter = new QueueMeter(reads, client, layout, now, revision);
     return client
         .txn()
         .then(reads)
         .commit()
         .thenCompose(found -> {
-          var inReady = ready.in(found);
-          var inLater = later.in(found);
-          var inDead = dead.in(found);
-          var front =
-              new FrontItems(client, layout, Set.copyOf(taken), revision)
-                  .read(layout.allReady().key());
+          var reading = meter.in(found, Set.copyOf(taken));
           var nextRuns = RunningTimers.nextRuns(client, layout, participants, revision);
           var retry = nextRetry(client, layout, found.get(0).kvs());
-          return CompletableFuture.allOf(inReady, inLater, inDead, front, nextRuns, retry)
-              .thenApply(done ->
-                  describe(
-                      new Counts(inReady.join(), inLater.join(), inDead.join()),
-                      DueItems.of(layout, found.get(1)),
-                      front.join(),
-                      nextRuns.join(),
-                      retry.join()));
+          return CompletableFuture.allOf(reading, nextRuns, retry)
+              .thenApply(_ -> describe(reading.join(), nextRuns.join(), retry.join()));
         });
   }
 
@@ -139,11 +121,7 @@ final class Queues {
   }
 
   private Optional<Recipe> describe(
-      Counts counts,
-      DueItems due,
-      List<FrontItems.Item> front,
-      Map<String, Instant> nextRuns,
-      Optional<Recipe.Retry> nextRetry) {
+      QueueMeter.Reading counts, Map<String, Instant> nextRuns, Optional<Recipe.Retry> nextRetry) {
     List<StuckRun> stuck =
         keys.all().values().stream()
             .filter(kv -> layout.allStuck().contains(kv.key()))
@@ -155,15 +133,16 @@ final class Queues {
       return Optional.empty();
     }
     Progress.Facts facts =
-        new Progress.Facts(layout.isOfTimers(), participants, front, due.since(), stuck, nextRuns);
+        new Progress.Facts(
+            layout.isOfTimers(), participants, counts.front(), counts.dueSince(), stuck, nextRuns);
     return Optional.of(
         new Recipe.Queue(
             id,
-            Math.max(0, counts.ready() - taken.size()) + due.count(),
+            Math.max(0, counts.ready() - taken.size()) + counts.due(),
             taken.size(),
-            counts.delayed() - due.count(),
+            counts.delayed() - counts.due(),
             counts.dead(),
-            front.stream().findFirst().flatMap(oldest -> item(oldest.entry())),
+            counts.front().stream().findFirst().flatMap(oldest -> item(oldest.entry())),
             nextRetry,
             Progress.of(facts, now),
             participants,

@@ -5,7 +5,7 @@ import static io.cornerstone.cli.inspect.RecipeJson.addTime;
 
 import com.google.gson.JsonObject;
 import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
-import io.cornerstone.recipes.timer.internal.TimerStore;
+import io.cornerstone.recipes.internal.operator.TimerControl;
 import io.cornerstone.recipes.timer.internal.layout.TimerState;
 
 /** The JSON of timers and delayed items, by the rules of {@link RecipeJson}. */
@@ -23,7 +23,7 @@ public final class TimerJson {
     return json;
   }
 
-  public static JsonObject of(TimerStore.Entry timer) {
+  public static JsonObject of(TimerControl.Entry timer) {
     TimerState state = timer.state();
     JsonObject json = new JsonObject();
     json.addProperty("key", timer.key());

@@ -11,8 +11,8 @@ import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.QueueKeys.ItemPart;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
+import io.cornerstone.recipes.internal.operator.TimerControl;
 import io.cornerstone.recipes.internal.plumbing.Failures;
-import io.cornerstone.recipes.timer.internal.TimerStore;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,10 +24,10 @@ import java.util.function.Function;
 public final class TimerList implements Letters {
   private static final GetOptions COUNT = GetOptions.DEFAULT.withCountOnly();
 
-  private final TimerStore store;
+  private final TimerControl store;
 
   public TimerList(Client client, String name) {
-    this.store = new TimerStore(client, new TimerKeys(name));
+    this.store = new TimerControl(client, new TimerKeys(name));
   }
 
   /**
@@ -55,7 +55,7 @@ public final class TimerList implements Letters {
     return hasAny(store.deadLetters("", "", 1));
   }
 
-  private static boolean hasAny(CompletableFuture<List<TimerStore.Entry>> read) {
+  private static boolean hasAny(CompletableFuture<List<TimerControl.Entry>> read) {
     return await(
             read.thenApply(page -> page.stream().findAny()).exceptionally(TimerList::noneIfDenied))
         .isPresent();
@@ -110,10 +110,11 @@ public final class TimerList implements Letters {
    *
    * @param cursor empty for the first page
    */
-  public Page<TimerStore.Entry> list(String prefix, boolean onlyFailed, String cursor, int limit) {
+  public Page<TimerControl.Entry> list(
+      String prefix, boolean onlyFailed, String cursor, int limit) {
     String after = cursor.isEmpty() ? "" : Cursor.decode(cursor).key().utf8();
-    int count = Math.min(Inspector.requireLimit(limit), TimerStore.PAGE_MAX);
-    List<TimerStore.Entry> page = entries(prefix, onlyFailed, after, count);
+    int count = Math.min(Inspector.requireLimit(limit), TimerControl.PAGE_MAX);
+    List<TimerControl.Entry> page = entries(prefix, onlyFailed, after, count);
     Optional<String> next =
         page.size() < count || entries(prefix, onlyFailed, page.get(count - 1).key(), 1).isEmpty()
             ? Optional.empty()
@@ -121,7 +122,7 @@ public final class TimerList implements Letters {
     return new Page<>(page, next, List.of());
   }
 
-  private List<TimerStore.Entry> entries(
+  private List<TimerControl.Entry> entries(
       String prefix, boolean onlyFailed, String after, int count) {
     return await(
         onlyFailed ? store.deadLetters(prefix, after, count) : store.list(prefix, after, count));
@@ -129,7 +130,7 @@ public final class TimerList implements Letters {
 
   /** False if there is no such timer. */
   public boolean cancel(String key) {
-    return await(store.cancel(key)).isSet();
+    return await(store.cancel(key));
   }
 
   /** False if there is no such timer. */
@@ -154,7 +155,7 @@ public final class TimerList implements Letters {
   /** False if the timer has no dead letter that can be replayed now. */
   @Override
   public boolean retry(String key) {
-    return TimerStore.canReplay(await(store.replay(key)));
+    return await(store.replay(key));
   }
 
   @Override
@@ -167,7 +168,7 @@ public final class TimerList implements Letters {
     return await(store.dismiss(key, scheduledAt));
   }
 
-  private CompletableFuture<Boolean> dismiss(TimerStore.Entry timer) {
+  private CompletableFuture<Boolean> dismiss(TimerControl.Entry timer) {
     return timer
         .state()
         .deadLetter()
@@ -177,7 +178,7 @@ public final class TimerList implements Letters {
 
   @Override
   public long retryAll() {
-    return changeAll(timer -> store.replay(timer.key()).thenApply(TimerStore::canReplay));
+    return changeAll(timer -> store.replay(timer.key()));
   }
 
   @Override
@@ -186,14 +187,14 @@ public final class TimerList implements Letters {
   }
 
   /** Passes each key once, so it ends although the letters may come back at once. */
-  private long changeAll(Function<TimerStore.Entry, CompletableFuture<Boolean>> change) {
+  private long changeAll(Function<TimerControl.Entry, CompletableFuture<Boolean>> change) {
     long count = 0;
-    List<TimerStore.Entry> page = await(store.deadLetters("", "", TimerStore.PAGE_MAX));
+    List<TimerControl.Entry> page = await(store.deadLetters("", "", TimerControl.PAGE_MAX));
     while (!page.isEmpty()) {
       for (CompletableFuture<Boolean> changed : page.stream().map(change).toList()) {
         count += await(changed) ? 1 : 0;
       }
-      page = await(store.deadLetters("", page.getLast().key(), TimerStore.PAGE_MAX));
+      page = await(store.deadLetters("", page.getLast().key(), TimerControl.PAGE_MAX));
     }
     return count;
   }

@@ -7,7 +7,7 @@ import io.cornerstone.client.cluster.MemberListResult;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.maintenance.StatusResult;
 import io.cornerstone.protocol.EtcdError;
-import io.cornerstone.recipes.internal.quota.QuotaWarning;
+import io.cornerstone.recipes.internal.operator.Quota;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -97,7 +97,7 @@ public record ClusterStatus(
         survey.voters() / 2 + 1,
         rows,
         hasErrors && survey.leaderId() != 0 ? alarms(client) : List.of(),
-        QuotaWarning.read(client, viewer.readableKey(), survey.statuses()),
+        Quota.warning(client, viewer.readableKey(), survey.statuses()),
         viewer.samples());
   }
 

@@ -8,7 +8,7 @@ import io.cornerstone.cli.inspect.JobAction;
 import io.cornerstone.cli.inspect.Phrases;
 import io.cornerstone.cli.inspect.RecipeKeys;
 import io.cornerstone.client.Bytes;
-import io.cornerstone.recipes.internal.quota.QuotaWarning;
+import io.cornerstone.recipes.internal.operator.Quota;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,7 +43,7 @@ final class Api {
     reads.put(
         "quota",
         (viewer, request) ->
-            Map.of("warning", QuotaWarning.read(viewer.client(), viewer.readableKey()).orElse("")));
+            Map.of("warning", Quota.warning(viewer.client(), viewer.readableKey()).orElse("")));
     reads.put("keys", Api::keys);
     reads.put("key", (viewer, request) -> key(viewer, request).history(request.number("revision")));
     reads.put("recipes", RecipeCalls::recipes);

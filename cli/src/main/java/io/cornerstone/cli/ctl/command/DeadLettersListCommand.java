@@ -6,7 +6,7 @@ import io.cornerstone.cli.inspect.Page;
 import io.cornerstone.cli.inspect.RecipeJson;
 import io.cornerstone.cli.inspect.TimerJson;
 import io.cornerstone.cli.inspect.TimerList;
-import io.cornerstone.recipes.timer.internal.TimerStore;
+import io.cornerstone.recipes.internal.operator.TimerControl;
 import java.time.Clock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +33,7 @@ final class DeadLettersListCommand extends RecipesCommand {
     String queue = onlyWord("dead-letters list needs the name of a queue or of timers");
     TimerList timers = timersBehind(queue).orElse(null);
     if (timers != null) {
-      Page<TimerStore.Entry> page =
+      Page<TimerControl.Entry> page =
           paging.collect((cursor, limit) -> timers.list("", true, cursor, limit));
       print(
           page,

@@ -5,7 +5,7 @@ import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.maintenance.Maintenance;
 import io.cornerstone.client.maintenance.StatusResult;
-import io.cornerstone.recipes.internal.quota.QuotaWarning;
+import io.cornerstone.recipes.internal.operator.Quota;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -47,7 +47,7 @@ final class EndpointStatusCommand extends EndpointsCommand {
       }
     }
     context().show(new EndpointViews.Statuses(found));
-    QuotaWarning.read(client(), Bytes.of("health"), statuses)
+    Quota.warning(client(), Bytes.of("health"), statuses)
         .ifPresent(warning -> context().console().remark("Warning: " + warning));
     if (failed) {
       throw Failure.silent(Failure.ERROR);

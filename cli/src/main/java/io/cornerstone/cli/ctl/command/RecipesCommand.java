@@ -15,7 +15,7 @@ import io.cornerstone.client.CornerstoneException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
-import io.cornerstone.recipes.internal.quota.QuotaWarning;
+import io.cornerstone.recipes.internal.operator.Quota;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ abstract class RecipesCommand extends CtlCommand {
     try {
       inspect();
       Bytes readable = Bytes.of((words().isEmpty() ? "" : words().get(0)) + "/");
-      QuotaWarning.read(client(), readable).ifPresent(warning -> remark("Warning: " + warning));
+      Quota.warning(client(), readable).ifPresent(warning -> remark("Warning: " + warning));
     } catch (CornerstoneException | IllegalStateException e) {
       throw new Failure(Failure.ERROR, context().reason(e));
     } catch (IllegalArgumentException e) {

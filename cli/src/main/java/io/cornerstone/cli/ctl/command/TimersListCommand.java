@@ -5,7 +5,7 @@ import io.cornerstone.cli.ctl.run.Failure;
 import io.cornerstone.cli.inspect.Page;
 import io.cornerstone.cli.inspect.TimerJson;
 import io.cornerstone.cli.inspect.TimerList;
-import io.cornerstone.recipes.timer.internal.TimerStore;
+import io.cornerstone.recipes.internal.operator.TimerControl;
 import java.time.Clock;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -42,7 +42,7 @@ final class TimersListCommand extends RecipesCommand {
     }
     TimerList timers = new TimerList(client(), words.get(0));
     String prefix = words.size() == 2 ? words.get(1) : "";
-    Page<TimerStore.Entry> page =
+    Page<TimerControl.Entry> page =
         paging.collect((cursor, limit) -> timers.list(prefix, onlyFailed, cursor, limit));
     print(page, TimerJson::of, text -> text.timers().list(page.items()), "No timer was found.");
   }

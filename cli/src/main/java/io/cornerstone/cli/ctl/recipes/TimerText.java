@@ -5,7 +5,7 @@ import io.cornerstone.cli.inspect.DelayedItems;
 import io.cornerstone.cli.inspect.Recipe;
 import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
-import io.cornerstone.recipes.timer.internal.TimerStore;
+import io.cornerstone.recipes.internal.operator.TimerControl;
 import io.cornerstone.recipes.timer.internal.layout.TimerState;
 import java.time.ZoneId;
 import java.util.List;
@@ -34,9 +34,9 @@ public final class TimerText {
   }
 
   /** One row for each timer. */
-  public String list(List<TimerStore.Entry> timers) {
+  public String list(List<TimerControl.Entry> timers) {
     Rows rows = new Rows("KEY", "SCHEDULE", "NEXT RUN", "RETRY", "PAYLOAD", "DEAD LETTER", "ERROR");
-    for (TimerStore.Entry timer : timers) {
+    for (TimerControl.Entry timer : timers) {
       TimerState state = timer.state();
       ZoneId zone = ScheduleText.zone(state.schedule());
       rows.add(
