@@ -3,7 +3,6 @@ package io.cornerstone.client.cache;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.Client;
 import io.cornerstone.client.EtcdException;
 import io.cornerstone.client.KeyRange;
 import io.cornerstone.client.Keyspace;
@@ -94,14 +93,6 @@ public final class Cache<V> implements AutoCloseable {
   /** Opens a cache of the keys that begin with a prefix. */
   public static <V> Cache<V> open(Keyspace keyspace, String prefix, Codec<V> codec) {
     return open(keyspace, KeyRange.prefix(prefix), codec, CacheOptions.DEFAULT);
-  }
-
-  /**
-   * Same as {@link #open(Keyspace, String, Codec)}; for compiled programs that link to this
-   * signature.
-   */
-  public static <V> Cache<V> open(Client client, String prefix, Codec<V> codec) {
-    return open((Keyspace) requireNonNull(client, "client"), prefix, codec);
   }
 
   /** Opens a cache of a range and starts to fill it. */

@@ -3,7 +3,6 @@ package io.cornerstone.client.stm;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.cornerstone.client.Client;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.internal.stm.StmAccess;
 import io.cornerstone.client.txn.Guard;
@@ -85,11 +84,6 @@ public final class Stm {
   public static Stm of(Keyspace keyspace) {
     Environment environment = Environment.of(requireNonNull(keyspace, "keyspace"));
     return new Stm(keyspace, StmOptions.DEFAULT, ConflictBackoff.random(environment.random()));
-  }
-
-  /** Same as {@link #of(Keyspace)}; for compiled programs that link to this signature. */
-  public static Stm of(Client client) {
-    return of((Keyspace) requireNonNull(client, "client"));
   }
 
   /** Transactions with other options. */

@@ -3,7 +3,6 @@ package io.cornerstone.client.view;
 import static java.util.Objects.requireNonNull;
 
 import io.cornerstone.client.Bytes;
-import io.cornerstone.client.Client;
 import io.cornerstone.client.Keyspace;
 import io.cornerstone.client.kv.Kv;
 import io.cornerstone.client.lease.Leases;
@@ -50,11 +49,6 @@ public final class Namespace implements Keyspace {
   public static Namespace of(Keyspace keyspace, Bytes prefix) {
     return new Namespace(
         requireNonNull(keyspace, "keyspace"), new Prefix(requireNonNull(prefix, "prefix")));
-  }
-
-  /** Same as {@link #of(Keyspace, String)}; for compiled programs that link to this signature. */
-  public static Namespace of(Client client, String prefix) {
-    return of((Keyspace) requireNonNull(client, "client"), prefix);
   }
 
   /** The prefix. */
