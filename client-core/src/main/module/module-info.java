@@ -11,6 +11,7 @@ module io.cornerstone.client {
   requires java.naming;
   requires jdk.jfr;
   requires org.slf4j;
+  requires static com.fasterxml.jackson.annotation;
   requires static com.fasterxml.jackson.databind;
   requires static com.google.errorprone.annotations;
   requires static com.google.gson;

@@ -2,6 +2,8 @@ package io.cornerstone.client;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonKey;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.cornerstone.client.internal.BytesAccess;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -107,7 +109,8 @@ public final class Bytes implements Comparable<Bytes> {
     return from == 0 ? this : new Bytes(Arrays.copyOfRange(array, from, array.length));
   }
 
-  /** Copies the bytes to a new array. */
+  /** Copies the bytes to a new array. Jackson writes them so, which is Base64 in JSON. */
+  @JsonValue
   public byte[] toByteArray() {
     return array.clone();
   }
@@ -143,6 +146,7 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /** The text if it is printable ASCII, otherwise hexadecimal digits. Truncated after 64 bytes. */
+  @JsonKey
   @Override
   public String toString() {
     int shown = Math.min(array.length, 64);

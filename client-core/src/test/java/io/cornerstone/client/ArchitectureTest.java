@@ -62,7 +62,13 @@ class ArchitectureTest {
         .resideOutsideOfPackage(JSON)
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("com.fasterxml..", "tools.jackson..", "com.google.gson..", JSON)
+        // Not Jackson's annotations, which the JVM ignores if their classes are missing.
+        .resideInAnyPackage(
+            "com.fasterxml.jackson.core..",
+            "com.fasterxml.jackson.databind..",
+            "tools.jackson..",
+            "com.google.gson..",
+            JSON)
         .check(CLASSES);
     noClasses()
         .that()
