@@ -56,6 +56,14 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
+    <!-- For @JsonValue, which Jackson 2 and 3 share. Applications do not need this jar. Use only annotations
+         without arguments: javac warns of an argument if the annotation's class is missing. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
+      <version>2.21</version>
+      <optional>true</optional>
+    </dependency>
     <!-- For the packages observe.micrometer and observe.opentelemetry alone; an application adds the one that it uses. -->
     <dependency>
       <groupId>io.micrometer</groupId>

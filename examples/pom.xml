@@ -76,6 +76,12 @@
           <version>${jackson2.version}</version>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>tools.jackson.core</groupId>
+          <artifactId>jackson-databind</artifactId>
+          <version>${jackson3.version}</version>
+          <scope>test</scope>
+        </dependency>
         <!-- The page on errors shows how to retry with it. -->
         <dependency>
           <groupId>io.github.resilience4j</groupId>

@@ -3,6 +3,7 @@ module io.cornerstone.recipes {
   requires transitive io.cornerstone.client;
   requires com.google.common;
   requires org.slf4j;
+  requires static com.fasterxml.jackson.annotation;
   requires static com.google.errorprone.annotations;
   requires static com.google.gson;
   requires static io.grpc;
@@ -48,6 +49,10 @@ module io.cornerstone.recipes {
   exports io.cornerstone.recipes.session.internal to
       io.cornerstone.spring;
   exports io.cornerstone.recipes.sync;
+
+  // For Jackson, which calls the private methods that give values their JSON.
+  opens io.cornerstone.recipes;
+  opens io.cornerstone.recipes.queue;
 
   // A qualified export does not reach a jar on the class path, where Surefire puts the dependencies
   // of tests. An open package does at run time, and stays hidden from the compiler.

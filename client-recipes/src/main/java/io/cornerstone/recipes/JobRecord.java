@@ -1,5 +1,6 @@
 package io.cornerstone.recipes;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Instant;
 
 /** A line in the {@linkplain CoordinatedJob#history history} of a job. */
@@ -41,4 +42,27 @@ public interface JobRecord {
 
   /** The error or the reason, as a text for people; empty after a success. */
   String detail();
+
+  /** Jackson writes the accessors of this interface, and nothing of the class behind it. */
+  @JsonValue
+  private Object json() {
+    record Json(
+        Instant scheduledAt,
+        Outcome outcome,
+        int attempt,
+        boolean isManual,
+        String instance,
+        Instant startedAt,
+        Instant endedAt,
+        String detail) {}
+    return new Json(
+        scheduledAt(),
+        outcome(),
+        attempt(),
+        isManual(),
+        instance(),
+        startedAt(),
+        endedAt(),
+        detail());
+  }
 }

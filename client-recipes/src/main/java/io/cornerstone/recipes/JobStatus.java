@@ -1,5 +1,6 @@
 package io.cornerstone.recipes;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -32,4 +33,19 @@ public interface JobStatus {
 
   /** The names of the instances that have scheduled the job. Without one, it does not run. */
   List<String> instances();
+
+  /** Jackson writes the accessors of this interface, and nothing of the class behind it. */
+  @JsonValue
+  private Object json() {
+    record Json(
+        String schedule,
+        Optional<Instant> nextRun,
+        boolean isPaused,
+        Optional<String> runningOn,
+        boolean isStuck,
+        Optional<Instant> lastSuccess,
+        List<String> instances) {}
+    return new Json(
+        schedule(), nextRun(), isPaused(), runningOn(), isStuck(), lastSuccess(), instances());
+  }
 }

@@ -2,6 +2,7 @@ package io.cornerstone.recipes;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.cornerstone.internal.text.Durations;
 import io.cornerstone.internal.text.Printable;
 import io.cornerstone.recipes.internal.layout.schedule.Cron;
@@ -228,7 +229,11 @@ public final class Schedule {
     return text.hashCode();
   }
 
-  /** Such as {@code 0 2 * * MON-FRI (Europe/Berlin)} or {@code every PT5M}. */
+  /**
+   * Such as {@code 0 2 * * MON-FRI (Europe/Berlin)} or {@code every PT5M}. Jackson writes this
+   * text.
+   */
+  @JsonValue
   @Override
   public String toString() {
     return text; // Stored with the job.

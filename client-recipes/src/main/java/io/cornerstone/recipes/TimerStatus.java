@@ -1,5 +1,6 @@
 package io.cornerstone.recipes;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
 import io.cornerstone.recipes.queue.ItemFailure;
@@ -7,9 +8,13 @@ import io.cornerstone.recipes.timer.internal.TimerStore;
 import io.cornerstone.recipes.timer.internal.layout.TimerState;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@linkplain CoordinatedTimers timer} as it was read. Immutable.
+ *
+ * <p>Jackson writes a property for each accessor, and the schedule as its text. If the codec fails,
+ * {@code payload} is null, and {@code payloadError} has the exception.
  *
  * @param <T> the type of the payload
  */
@@ -66,6 +71,36 @@ public final class TimerStatus<T> {
     return state
         .failure()
         .map(last -> new ItemFailure(last.error(), last.time(), last.worker(), last.delivery()));
+  }
+
+  /** Does not throw, so that one timer with a bad payload or an unknown zone breaks no list. */
+  @JsonValue
+  private Object json() {
+    record Json(
+        String key,
+        @Nullable Object payload,
+        @Nullable String payloadError,
+        String schedule,
+        Optional<Instant> nextRun,
+        boolean isPaused,
+        Optional<Instant> deadLetter,
+        Optional<ItemFailure> lastFailure) {}
+    Object payload = null;
+    String payloadError = null;
+    try {
+      payload = payload();
+    } catch (RuntimeException e) {
+      payloadError = e.toString();
+    }
+    return new Json(
+        key,
+        payload,
+        payloadError,
+        state.schedule(),
+        nextRun(),
+        isPaused(),
+        deadLetter(),
+        lastFailure());
   }
 
   @Override

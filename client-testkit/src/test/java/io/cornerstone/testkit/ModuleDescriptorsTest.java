@@ -21,7 +21,10 @@ class ModuleDescriptorsTest {
   @ParameterizedTest
   @ValueSource(strings = {"client-core", "client-recipes", "server-embedded", "client-testkit"})
   void whatOurModulesShareIsOpenToTheClassPath(String module) throws IOException {
+    List<String> api = packages(module, "exports ([\\w.]+);");
+
     assertThat(packages(module, "opens ([\\w.]+);"))
+        .filteredOn(name -> !api.contains(name))
         .isNotEmpty()
         .containsExactlyInAnyOrderElementsOf(packages(module, "exports ([\\w.]+) to\\b"));
   }

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.queue;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
@@ -7,10 +8,14 @@ import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.StoredFailure;
 import io.cornerstone.recipes.queue.internal.take.Backlog;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An item that was not acknowledged within the permitted number of deliveries, or that has
  * {@linkplain PermanentFailureException failed permanently}.
+ *
+ * <p>Jackson writes a property for each accessor. If the codec fails, {@code payload} is null, and
+ * {@code payloadError} has the exception.
  *
  * @param <T> the type of the payload
  */
@@ -63,6 +68,26 @@ public final class DeadLetter<T> {
    */
   public Optional<ItemFailure> lastFailure() {
     return lastFailure;
+  }
+
+  /** Does not throw, so that one bad payload breaks no list. */
+  @JsonValue
+  private Object json() {
+    record Json(
+        String itemId,
+        @Nullable Object payload,
+        @Nullable String payloadError,
+        Bytes encodedPayload,
+        int deliveries,
+        Optional<ItemFailure> lastFailure) {}
+    Object payload = null;
+    String payloadError = null;
+    try {
+      payload = payload();
+    } catch (RuntimeException e) {
+      payloadError = e.toString();
+    }
+    return new Json(itemId(), payload, payloadError, encoded, deliveries(), lastFailure);
   }
 
   @Override
