@@ -129,6 +129,52 @@
         </plugins>
       </build>
     </profile>
+    <!-- Both commands of the README build target/examples.jar, on which its first program runs. -->
+    <profile>
+      <id>jar</id>
+      <activation>
+        <property>
+          <name>quickstart</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- With protobuf 3, the JVM warns of sun.misc.Unsafe. The tests keep the version of the libraries. -->
+        <protobuf.version>4.37.1</protobuf.version>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-shade-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>examples-jar</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>shade</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/examples.jar</outputFile>
+                  <transformers>
+                    <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                  </transformers>
+                  <filters>
+                    <filter>
+                      <!-- These files have the same names in many jars. This jar is not published. -->
+                      <artifact>*:*</artifact>
+                      <excludes>
+                        <exclude>META-INF/*</exclude>
+                        <exclude>**/module-info.class</exclude>
+                      </excludes>
+                    </filter>
+                  </filters>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>quickstart</id>
       <activation>

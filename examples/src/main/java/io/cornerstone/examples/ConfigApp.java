@@ -5,14 +5,12 @@ import io.cornerstone.recipes.CoordinatedConfig;
 import io.cornerstone.recipes.Coordinator;
 
 /** Follows a configuration, which has a default. */
-public final class ConfigApp {
-  private ConfigApp() {}
-
+final class ConfigApp {
   /** Runs on the given endpoints until the process is terminated. */
-  public static void main(String[] endpoints) throws InterruptedException {
+  void main(String[] endpoints) throws InterruptedException {
     try (Coordinator coordinator = Coordinator.connect(endpoints).closeOnShutdown()) {
       CoordinatedConfig<Long> threads = coordinator.config("config/threads", Codec.DECIMAL, 4L);
-      threads.follow(count -> System.out.println("threads: " + count));
+      threads.follow(count -> IO.println("threads: " + count));
       coordinator.awaitClose();
     }
   }

@@ -13,10 +13,8 @@ import java.util.List;
 import java.util.Objects;
 
 /** The application of the manifests in {@code deploy/kubernetes}: one of its replicas leads. */
-public final class DeployedApp {
-  private DeployedApp() {}
-
-  public static void main(String[] arguments) throws InterruptedException {
+final class DeployedApp {
+  void main() throws InterruptedException {
     JoinConfig join =
         JoinConfig.of(variable("PEERS"))
             .withClusterName(variable("CLUSTER_NAME"))
@@ -36,7 +34,7 @@ public final class DeployedApp {
       coordinator.lead(
           "leaders/scheduler",
           hold -> {
-            System.out.println("leading with token " + hold.fencingToken());
+            IO.println("leading with token " + hold.fencingToken());
             hold.lost().get();
           });
       coordinator.awaitClose();

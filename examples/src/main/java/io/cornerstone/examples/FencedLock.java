@@ -13,13 +13,11 @@ import java.time.Duration;
  * Shows two instances that share a lock. A write through the hold succeeds only while the lock is
  * held, and each holder has a greater fencing token than the one before.
  */
-public final class FencedLock {
+final class FencedLock {
   private static final Duration WAIT = Duration.ofSeconds(30);
 
-  private FencedLock() {}
-
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(FencedLock::run, endpoints);
   }
 

@@ -18,14 +18,12 @@ import java.io.PrintStream;
  * Shows operations on keys and values: put, get, ranges, reads at an old revision, delete, and a
  * transaction that only writes if the key has not changed since.
  */
-public final class KeysAndValues {
+final class KeysAndValues {
   private static final String COLOR = "settings/color";
   private static final KeyRange SETTINGS = KeyRange.prefix("settings/");
 
-  private KeysAndValues() {}
-
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(KeysAndValues::run, endpoints);
   }
 

@@ -11,13 +11,11 @@ import java.time.Duration;
  * Shows a consumer that runs on one of two instances. When the leader shuts down, its consumer
  * stops, and the other instance takes over.
  */
-public final class LeaderElection {
+final class LeaderElection {
   private static final Duration WAIT = Duration.ofSeconds(30);
 
-  private LeaderElection() {}
-
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(LeaderElection::run, endpoints);
   }
 

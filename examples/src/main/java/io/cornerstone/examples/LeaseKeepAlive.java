@@ -12,13 +12,11 @@ import java.util.concurrent.TimeUnit;
  * Shows a lease that is kept alive: its key exists as long as this process runs. When the lease
  * ends, here because it is revoked, the key is deleted and the holder learns the cause.
  */
-public final class LeaseKeepAlive {
+final class LeaseKeepAlive {
   private static final String KEY = "hosts/host-1";
 
-  private LeaseKeepAlive() {}
-
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(LeaseKeepAlive::run, endpoints);
   }
 
@@ -40,8 +38,11 @@ public final class LeaseKeepAlive {
   }
 
   private static String name(LeaseState state) {
-    return state instanceof LeaseState.Lost lost
-        ? "lost: " + lost.cause()
-        : state instanceof LeaseState.Active ? "active" : state.toString();
+    return switch (state) {
+      case LeaseState.Active _ -> "active";
+      case LeaseState.AtRisk _ -> "at risk";
+      case LeaseState.Lost(var cause) -> "lost: " + cause;
+      case LeaseState.Closed _ -> "closed";
+    };
   }
 }

@@ -11,14 +11,12 @@ import java.io.PrintStream;
  * Shows a transaction inside a transaction: one atomic request with three possible outcomes. If the
  * shop is open, an order is booked while there is stock, and put on the waiting list otherwise.
  */
-public final class NestedTransaction {
+final class NestedTransaction {
   private static final String SHOP = "shop/state";
   private static final String STOCK = "shop/stock";
 
-  private NestedTransaction() {}
-
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(NestedTransaction::run, endpoints);
   }
 

@@ -7,11 +7,9 @@ import io.cornerstone.recipes.Partitions;
 import java.util.function.IntFunction;
 
 /** Handles orders on all instances, and those of one customer in order. */
-public final class OrdersApp {
-  private OrdersApp() {}
-
+final class OrdersApp {
   /** Runs on the given endpoints until the process is terminated. */
-  public static void main(String[] endpoints) throws InterruptedException {
+  void main(String[] endpoints) throws InterruptedException {
     try (Coordinator coordinator = Coordinator.connect(endpoints).closeOnShutdown()) {
       IntFunction<CoordinatedQueue<String>> orders =
           partition -> coordinator.queue("orders/" + partition, Codec.UTF8);
@@ -25,6 +23,6 @@ public final class OrdersApp {
   }
 
   private static void ship(String order) {
-    System.out.println("shipped " + order);
+    IO.println("shipped " + order);
   }
 }

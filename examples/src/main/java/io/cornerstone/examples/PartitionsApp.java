@@ -7,7 +7,7 @@ import io.cornerstone.recipes.PartitionHold;
 import java.time.Duration;
 
 /** Shares eight partitions with its other instances. Each continues where its last owner ended. */
-public final class PartitionsApp {
+final class PartitionsApp {
   private final CoordinatedRateLimiter pace;
 
   private PartitionsApp(CoordinatedRateLimiter pace) {
@@ -15,7 +15,7 @@ public final class PartitionsApp {
   }
 
   /** Runs on the given endpoints until the process is terminated. */
-  public static void main(String[] endpoints) throws InterruptedException {
+  static void main(String[] endpoints) throws InterruptedException {
     try (Coordinator coordinator = Coordinator.connect(endpoints).closeOnShutdown()) {
       var app = new PartitionsApp(coordinator.rateLimiter("tenants", 8, Duration.ofSeconds(1)));
       coordinator.partitions("tenants", 8, app::serve);
@@ -36,7 +36,7 @@ public final class PartitionsApp {
 
   private long processNext(int partition, long position) throws InterruptedException {
     pace.acquire(); // Eight steps a second, among all instances.
-    System.out.println("partition " + partition + " processed " + position);
+    IO.println("partition " + partition + " processed " + position);
     return position + 1;
   }
 }

@@ -13,13 +13,11 @@ import java.util.concurrent.TimeUnit;
  * processed the last one. No event is dropped, however slow the subscriber is; events that it has
  * not requested stay on the server.
  */
-public final class PublishedWatch {
+final class PublishedWatch {
   private static final int EVENTS = 100;
 
-  private PublishedWatch() {}
-
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(PublishedWatch::run, endpoints);
   }
 

@@ -5,14 +5,12 @@ import io.cornerstone.recipes.CoordinatedQueue;
 import io.cornerstone.recipes.Coordinator;
 
 /** Handles the items of a queue. */
-public final class QueueApp {
-  private QueueApp() {}
-
+final class QueueApp {
   /** Runs on the given endpoints until the process is terminated. */
-  public static void main(String[] endpoints) throws InterruptedException {
+  void main(String[] endpoints) throws InterruptedException {
     try (Coordinator coordinator = Coordinator.connect(endpoints).closeOnShutdown()) {
       CoordinatedQueue<String> photos = coordinator.queue("queues/photos", Codec.UTF8);
-      photos.onItem(4, photo -> System.out.println("shrunk " + photo));
+      photos.onItem(4, photo -> IO.println("shrunk " + photo));
       coordinator.awaitClose();
     }
   }

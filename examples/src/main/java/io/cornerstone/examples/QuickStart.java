@@ -26,7 +26,7 @@ import java.util.concurrent.TimeoutException;
  * Runs a cluster of three members in this process: two workers share a lock, a watcher prints every
  * report, and work continues after the leader is killed.
  */
-public final class QuickStart {
+final class QuickStart {
   private static final int JOBS_PER_WORKER = 3;
   private static final int JOBS_BEFORE_THE_CRASH = 2;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -35,16 +35,15 @@ public final class QuickStart {
   private final CountDownLatch firstJobs = new CountDownLatch(JOBS_BEFORE_THE_CRASH);
   private volatile long printedRevision;
 
+  QuickStart() {
+    this(System.out);
+  }
+
   QuickStart(PrintStream out) {
     this.out = out;
   }
 
-  /** Runs the example; takes no arguments. */
-  public static void main(String[] arguments) throws Exception {
-    new QuickStart(System.out).run();
-  }
-
-  void run() throws Exception {
+  void main() throws Exception {
     say("Starting three members in this process ...");
     try (TestCluster cluster = TestCluster.start(3)) {
       cluster.members().forEach(member -> say("  " + member));
@@ -71,8 +70,7 @@ public final class QuickStart {
 
   private void workWithALock(TestCluster cluster) throws Exception {
     say("Two workers contend for the lock locks/report.");
-    ExecutorService pool = Executors.newFixedThreadPool(2);
-    try {
+    try (ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
       List<CompletableFuture<Void>> workers =
           List.of(
               CompletableFuture.runAsync(() -> work("anna", cluster.endpoints()), pool),
@@ -87,8 +85,6 @@ public final class QuickStart {
         worker.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
       }
       say("All jobs are done. The leader is now " + cluster.awaitLeader().name() + ".");
-    } finally {
-      pool.shutdownNow();
     }
   }
 
@@ -141,18 +137,12 @@ public final class QuickStart {
   }
 
   private void printEvent(WatchEvent event) {
-    if (event instanceof WatchEvent.Put put) {
-      say(
-          "    [watch] revision "
-              + put.modRevision()
-              + ": "
-              + put.key()
-              + " = \""
-              + put.kv().value().utf8()
-              + "\"");
-    } else {
-      say("    [watch] revision " + event.modRevision() + ": " + event.key() + " deleted");
-    }
+    String change =
+        switch (event) {
+          case WatchEvent.Put put -> "= \"" + put.kv().value().utf8() + "\"";
+          case WatchEvent.Delete _ -> "deleted";
+        };
+    say("    [watch] revision " + event.modRevision() + ": " + event.key() + " " + change);
     printedRevision = event.modRevision();
   }
 

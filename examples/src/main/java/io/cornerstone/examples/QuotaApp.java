@@ -5,18 +5,16 @@ import io.cornerstone.recipes.Coordinator;
 import java.time.Duration;
 
 /** Registers with a partner once, and then makes ten calls within a quota of all instances. */
-public final class QuotaApp {
-  private QuotaApp() {}
-
+final class QuotaApp {
   /** Runs on the given endpoints. */
-  public static void main(String[] endpoints) throws InterruptedException {
+  void main(String[] endpoints) throws InterruptedException {
     try (Coordinator coordinator = Coordinator.connect(endpoints)) {
-      coordinator.once("partner-api/register", hold -> System.out.println("registered"));
+      coordinator.once("partner-api/register", hold -> IO.println("registered"));
       CoordinatedRateLimiter quota =
           coordinator.rateLimiter("partner-api", 5, Duration.ofSeconds(1));
       for (int call = 1; call <= 10; call++) {
         quota.acquire();
-        System.out.println("call " + call);
+        IO.println("call " + call);
       }
     }
   }

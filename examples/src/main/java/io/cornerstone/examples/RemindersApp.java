@@ -8,16 +8,14 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** Sets timers that outlive this process, and handles those of all instances. */
-public final class RemindersApp {
-  private RemindersApp() {}
-
+final class RemindersApp {
   /** Runs on the given endpoints until the process is terminated. */
-  public static void main(String[] endpoints) throws InterruptedException {
+  void main(String[] endpoints) throws InterruptedException {
     try (Coordinator coordinator = Coordinator.connect(endpoints).closeOnShutdown()) {
       CoordinatedTimers<String> reminders = coordinator.timers("reminders", Codec.UTF8);
       reminders.set("order-7", Schedule.at(Instant.now().plusSeconds(5)), "call back");
       reminders.set("tenant-3", Schedule.every(Duration.ofSeconds(2)), "report");
-      reminders.onDue(4, timer -> System.out.println(timer.payload() + " " + timer.scheduledAt()));
+      reminders.onDue(4, timer -> IO.println(timer.payload() + " " + timer.scheduledAt()));
       coordinator.awaitClose();
     }
   }

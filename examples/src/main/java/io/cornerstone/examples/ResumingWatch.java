@@ -11,19 +11,17 @@ import java.util.concurrent.TimeUnit;
  * Shows that a watch resumes after a connection loss, without missing or repeating an event. A
  * proxy that cuts connections simulates the network.
  */
-public final class ResumingWatch {
+final class ResumingWatch {
   private static final int EVENTS = 6;
 
-  private ResumingWatch() {}
-
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(ResumingWatch::run, endpoints);
   }
 
   static void run(Client writer, PrintStream out) throws Exception {
     CountDownLatch seen = new CountDownLatch(EVENTS);
-    try (FaultProxy network = FaultProxy.before(writer.config().endpoints().get(0));
+    try (FaultProxy network = FaultProxy.before(writer.config().endpoints().getFirst());
         Client reader = Client.connect(network.endpoint())) {
       Watcher watcher =
           reader

@@ -12,18 +12,16 @@ import java.util.concurrent.TimeUnit;
  * of these changes is compacted before it returns. It lists the keys and reports the differences
  * from its last known state; these events are marked as synthetic.
  */
-public final class ResyncAfterCompaction {
-  private ResyncAfterCompaction() {}
-
+final class ResyncAfterCompaction {
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(ResyncAfterCompaction::run, endpoints);
   }
 
   static void run(Client writer, PrintStream out) throws Exception {
     CountDownLatch before = new CountDownLatch(2);
     CountDownLatch all = new CountDownLatch(4);
-    try (FaultProxy network = FaultProxy.before(writer.config().endpoints().get(0));
+    try (FaultProxy network = FaultProxy.before(writer.config().endpoints().getFirst());
         Client reader = Client.connect(network.endpoint())) {
       reader
           .watch()
@@ -52,9 +50,10 @@ public final class ResyncAfterCompaction {
 
   private static String describe(WatchEvent event) {
     String kind = event.isSynthetic() ? "resynced: " : "event: ";
-    return event instanceof WatchEvent.Put put
-        ? kind + put.key().utf8() + " = " + put.kv().value().utf8()
-        : kind + event.key().utf8() + " is gone";
+    return switch (event) {
+      case WatchEvent.Put put -> kind + put.key().utf8() + " = " + put.kv().value().utf8();
+      case WatchEvent.Delete delete -> kind + delete.key().utf8() + " is gone";
+    };
   }
 
   private static void put(Client client, String key, String value) {

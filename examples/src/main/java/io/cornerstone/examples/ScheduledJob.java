@@ -10,14 +10,12 @@ import java.time.ZoneId;
 import java.util.concurrent.CountDownLatch;
 
 /** Shows a job that every instance schedules, and that runs on one of them at 02:00. */
-public final class ScheduledJob {
+final class ScheduledJob {
   private static final Schedule NIGHTLY =
       Schedule.cron("0 2 * * MON-FRI", ZoneId.of("Europe/Berlin"));
 
-  private ScheduledJob() {}
-
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(ScheduledJob::run, endpoints);
   }
 

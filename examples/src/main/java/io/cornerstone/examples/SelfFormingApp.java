@@ -6,11 +6,9 @@ import io.cornerstone.server.ClusterInstance;
 import io.cornerstone.server.JoinConfig;
 
 /** Three processes of this program are a cluster, and one of them leads. There is no server. */
-public final class SelfFormingApp {
-  private SelfFormingApp() {}
-
+final class SelfFormingApp {
   /** Start it three times, each with {@code 127.0.0.1:7001,127.0.0.1:7002,127.0.0.1:7003}. */
-  public static void main(String[] addresses) throws InterruptedException {
+  void main(String[] addresses) throws InterruptedException {
     try (ClusterInstance instance =
             ClusterInstance.start(JoinConfig.of(addresses)).closeOnShutdown();
         Client client = instance.newClient();
@@ -19,7 +17,7 @@ public final class SelfFormingApp {
       coordinator.lead(
           "leaders/scheduler",
           hold -> {
-            System.out.println("leading");
+            IO.println("leading");
             hold.lost().get();
           });
       coordinator.awaitClose();

@@ -12,13 +12,11 @@ import java.nio.file.Path;
  * Shows the server embedded in a program: it keeps its data after a restart on the same directory.
  * It chooses free ports unless the configuration sets them.
  */
-public final class ServerInProcess {
+final class ServerInProcess {
   private static final String KEY = "greeting";
 
-  private ServerInProcess() {}
-
   /** Takes the data directory as an argument; without one, uses a temporary directory. */
-  public static void main(String[] arguments) throws IOException {
+  void main(String[] arguments) throws IOException {
     Path dataDir =
         arguments.length > 0
             ? Path.of(arguments[0])
@@ -41,6 +39,6 @@ public final class ServerInProcess {
 
   private static Client connect(EmbeddedServer server) {
     server.ready().join();
-    return Client.connect(server.clientUrls().get(0).toString());
+    return Client.connect(server.clientUrls().getFirst().toString());
   }
 }

@@ -19,13 +19,11 @@ import java.util.List;
  * Shows a server with TLS that creates its own certificate, and a client that trusts this
  * certificate. With a certificate of your own, use {@link TlsConfig#withCertificate(Path, Path)}.
  */
-public final class ServerWithTls {
+final class ServerWithTls {
   private static final Duration YEAR = Duration.ofDays(365);
 
-  private ServerWithTls() {}
-
   /** Uses a temporary directory. */
-  public static void main(String[] arguments) throws IOException {
+  void main() throws IOException {
     run(Files.createTempDirectory("cornerstone-tls"), System.out);
   }
 
@@ -37,7 +35,7 @@ public final class ServerWithTls {
             .withClientTls(TlsConfig.DEFAULT.withSelfSignedCertificate(YEAR));
     try (EmbeddedServer server = EmbeddedServer.start(config)) {
       server.ready().join();
-      URI endpoint = server.clientUrls().get(0);
+      URI endpoint = server.clientUrls().getFirst();
       ClientConfig trusting =
           ClientConfig.DEFAULT
               .withEndpoints(List.of(endpoint.toString()))

@@ -19,14 +19,12 @@ import java.util.stream.Stream;
  * Shows a backup: saves a snapshot of a running cluster to a file, verifies it, and restores it as
  * a new cluster with the data of that time.
  */
-public final class SnapshotAndRestore {
+final class SnapshotAndRestore {
   private static final URI PEER_URL = URI.create("http://127.0.0.1:2380");
   private static final String KEY = "orders/17";
 
-  private SnapshotAndRestore() {}
-
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(SnapshotAndRestore::run, endpoints);
   }
 
@@ -51,7 +49,7 @@ public final class SnapshotAndRestore {
     SnapshotRestore.from(backup).run(config);
     try (EmbeddedServer server = EmbeddedServer.start(config)) {
       server.ready().join();
-      try (Client client = Client.connect(server.clientUrls().get(0).toString())) {
+      try (Client client = Client.connect(server.clientUrls().getFirst().toString())) {
         out.println("restored: " + client.kv().get(KEY).join().kvs().get(0).value().utf8());
       }
     }

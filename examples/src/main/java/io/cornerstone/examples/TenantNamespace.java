@@ -11,11 +11,9 @@ import java.io.PrintStream;
  * Shows namespaces: each tenant has its own view of the store, with all operations of a client, and
  * cannot access the keys of another tenant, not even with a range over all keys.
  */
-public final class TenantNamespace {
-  private TenantNamespace() {}
-
+final class TenantNamespace {
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(TenantNamespace::run, endpoints);
   }
 

@@ -19,15 +19,13 @@ import java.util.concurrent.Future;
  * Shows software transactional memory: many concurrent transfers between two accounts, each written
  * as if it ran alone. Conflicting transfers are repeated, so that the total never changes.
  */
-public final class TransferWithStm {
+final class TransferWithStm {
   private static final StmKey<Long> ANNA = StmKey.of("accounts/anna", Codec.DECIMAL);
   private static final StmKey<Long> BERT = StmKey.of("accounts/bert", Codec.DECIMAL);
   private static final int TRANSFERS = 20;
 
-  private TransferWithStm() {}
-
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(TransferWithStm::run, endpoints);
   }
 
@@ -36,9 +34,8 @@ public final class TransferWithStm {
 
     Stm stm = Stm.of(client);
     Callable<Boolean> payment = () -> stm.call(tx -> transfer(tx, 7));
-    ExecutorService threads = Executors.newFixedThreadPool(4);
     int done = 0;
-    try {
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (Future<Boolean> isPaid : threads.invokeAll(Collections.nCopies(TRANSFERS, payment))) {
         done += isPaid.get() ? 1 : 0;
       }
@@ -48,8 +45,6 @@ public final class TransferWithStm {
       throw new IllegalStateException("a transfer has failed", e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } finally {
-      threads.shutdown();
     }
   }
 

@@ -16,11 +16,9 @@ import java.util.concurrent.CompletionException;
  *
  * <p>Needs a cluster of its own, since other clients cannot use it meanwhile.
  */
-public final class UsersAndRoles {
-  private UsersAndRoles() {}
-
+final class UsersAndRoles {
   /** Runs on the given endpoints. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(UsersAndRoles::run, endpoints);
   }
 

@@ -13,13 +13,11 @@ import java.util.Optional;
  * Shows a cache: a typed local copy of a prefix, which a watch keeps up to date. Each read chooses
  * how fresh its result must be.
  */
-public final class WatchedCache {
+final class WatchedCache {
   private static final Bytes LIMIT = Bytes.of("limits/requests");
 
-  private WatchedCache() {}
-
   /** Runs on the given endpoints, or on a temporary cluster without arguments. */
-  public static void main(String[] endpoints) throws Exception {
+  void main(String[] endpoints) throws Exception {
     Demo.run(WatchedCache::run, endpoints);
   }
 

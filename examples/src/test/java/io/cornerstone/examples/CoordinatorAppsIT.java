@@ -70,7 +70,10 @@ class CoordinatorAppsIT {
       ExecutorService threads = Executors.newCachedThreadPool();
       for (App app :
           List.<App>of(
-              AllApps::jobAndLeader, ConfigApp::main, DiscoveryApp::main, QueueApp::main)) {
+              AllApps::jobAndLeader,
+              new ConfigApp()::main,
+              new DiscoveryApp()::main,
+              new QueueApp()::main)) {
         threads.execute(() -> {
           try {
             app.run(endpoints);

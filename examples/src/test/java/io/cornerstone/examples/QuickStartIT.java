@@ -16,7 +16,7 @@ class QuickStartIT {
   void allJobsAreDoneAlthoughTheLeaderIsKilled() throws Exception {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
-    new QuickStart(new PrintStream(printed, true, UTF_8)).run();
+    new QuickStart(new PrintStream(printed, true, UTF_8)).main();
 
     List<String> lines = printed.toString(UTF_8).lines().toList();
     assertThat(lines).anyMatch(line -> line.startsWith("Killed the leader, "));

@@ -38,8 +38,8 @@ class SharedWorkAppsIT {
             PartitionsApp.main(endpoints);
             return null;
           });
-      QuotaApp.main(endpoints);
-      OrdersApp.main(endpoints);
+      new QuotaApp().main(endpoints);
+      new OrdersApp().main(endpoints);
     }
   }
 

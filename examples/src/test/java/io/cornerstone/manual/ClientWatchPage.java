@@ -43,10 +43,9 @@ abstract class ClientWatchPage extends Surroundings {
         .from(now.revision() + 1)
         .resyncAfterCompaction(ResyncOptions.DEFAULT.withKnownKeys(keys))
         .listen(event -> {
-          if (event instanceof WatchEvent.Put put) {
-            config.put(put.key(), put.kv().value());
-          } else {
-            config.remove(event.key());
+          switch (event) {
+            case WatchEvent.Put put -> config.put(put.key(), put.kv().value());
+            case WatchEvent.Delete delete -> config.remove(delete.key());
           }
         })
         .created()

@@ -10,7 +10,7 @@ abstract class GatewayPage extends Surroundings {
     GatewayConfig config =
         GatewayConfig.DEFAULT.withListenAddress("127.0.0.1:0").withEndpoints(endpoints);
     try (Gateway gateway = Gateway.start(config)) {
-      System.out.println("clients connect to " + gateway.endpoint());
+      IO.println("clients connect to " + gateway.endpoint());
     }
   }
 }

@@ -87,9 +87,7 @@ abstract class QueuesPage extends Surroundings {
 
   void deadLetters(CoordinatedQueue<String> photos) throws Exception {
     for (DeadLetter<String> letter : photos.deadLetters(100)) {
-      letter
-          .lastFailure()
-          .ifPresent(last -> System.out.println(last.worker() + ": " + last.error()));
+      letter.lastFailure().ifPresent(last -> IO.println(last.worker() + ": " + last.error()));
     }
     long replayed = photos.replayAll();
   }

@@ -22,7 +22,7 @@ abstract class ReadmePage {
   void lock() throws Exception {
     try (var coordinator = Coordinator.connect("http://127.0.0.1:2379")) {
       // One instance of your application at a time writes the report.
-      coordinator.lock("locks/report").run(Duration.ofSeconds(30), hold -> writeReport());
+      coordinator.lock("locks/report").run(Duration.ofSeconds(30), _ -> writeReport());
     }
   }
 
@@ -33,11 +33,11 @@ abstract class ReadmePage {
             "leaders/consumer",
             new LeaderTask.Listener() {
               public void onElected(CoordinatedHold hold) {
-                System.out.println("I start the consumer");
+                IO.println("I start the consumer");
               }
 
               public void onRevoked(CoordinatedHold hold) {
-                System.out.println("I stop the consumer");
+                IO.println("I stop the consumer");
               }
             });
     // Without this wait, Hello would end before it leads.
@@ -55,7 +55,7 @@ abstract class ReadmePage {
 
   long client(Coordinator coordinator) throws Exception {
     Client client = coordinator.client();
-    client.watch().prefix("hosts/").listen(System.out::println).created().join();
+    client.watch().prefix("hosts/").listen(IO::println).created().join();
 
     var lease = client.leases().grant(Duration.ofMinutes(1)).join();
     client.kv().put("hosts/a", "up", PutOptions.DEFAULT.withLease(lease.id())).join();

@@ -38,7 +38,7 @@ abstract class SchedulesPage extends Surroundings {
     CoordinatedJob job = coordinator.job("invoices");
     job.runNow();
     for (JobRecord line : job.history()) {
-      System.out.println(line.scheduledAt() + " " + line.outcome() + " " + line.detail());
+      IO.println(line.scheduledAt() + " " + line.outcome() + " " + line.detail());
     }
   }
 }

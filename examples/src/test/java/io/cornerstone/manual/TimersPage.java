@@ -41,9 +41,7 @@ abstract class TimersPage extends Surroundings {
 
   void replay(CoordinatedTimers<String> reminders) throws InterruptedException {
     for (TimerStatus<String> failed : reminders.deadLetters("", "", 100)) {
-      failed
-          .lastFailure()
-          .ifPresent(last -> System.out.println(failed.key() + ": " + last.error()));
+      failed.lastFailure().ifPresent(last -> IO.println(failed.key() + ": " + last.error()));
       reminders.replay(failed.key());
     }
   }
