@@ -28,7 +28,6 @@ import io.cornerstone.server.autopilot.report.Profile;
 import io.cornerstone.server.autopilot.report.Rank;
 import io.cornerstone.server.autopilot.report.Report;
 import io.cornerstone.server.autopilot.splitbrain.Rivalry;
-import io.cornerstone.server.autopilot.splitbrain.SplitBrainRule;
 import io.cornerstone.server.autopilot.state.BootstrapConfig;
 import io.cornerstone.server.autopilot.state.PaxosRequest;
 import io.cornerstone.server.autopilot.state.Phase;
@@ -447,8 +446,7 @@ public final class Autopilot {
       // Only a leader may say this. As long as there is none, an election may need this vote.
       stalls.memberRemoved(now);
       own.removed(
-          MemberInfo.contains(leader.members(), own.id()),
-          SplitBrainRule.isOfAnotherLineage(seniority.lineage(), leader.rank().lineage()));
+          MemberInfo.contains(leader.members(), own.id()), rivalry.isOfAnotherLineage(leader));
     } else if (MemberInfo.contains(leader.members(), own.id())) {
       binding.resume(now);
       if (!departure.hasBegun() || own.isFounder()) {

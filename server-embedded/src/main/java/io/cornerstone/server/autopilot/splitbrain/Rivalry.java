@@ -155,9 +155,14 @@ public final class Rivalry {
         && reply.standing() != Standing.REMOVED
         && !MemberInfo.contains(leader.members(), own.id())
         && seniority.compareRecovery(leader) == 0
-        && SplitBrainRule.isOfAnotherLineage(seniority.lineage(), leader.rank().lineage())
+        && isOfAnotherLineage(leader)
         && SplitBrainRule.hasLineageServedLately(
             seniority.lineage(), seniority.isUnbroken(now), freshRanks(now));
+  }
+
+  /** See {@link SplitBrainRule#isOfAnotherLineage}. */
+  public boolean isOfAnotherLineage(Report leader) {
+    return SplitBrainRule.isOfAnotherLineage(seniority.lineage(), leader.rank().lineage());
   }
 
   private List<Rank> freshRanks(long now) {
