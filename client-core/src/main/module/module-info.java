@@ -92,6 +92,9 @@ module io.cornerstone.client {
   exports io.cornerstone.client.internal.stm to
       io.cornerstone.kotlin;
 
+  // For Jackson, which calls the private method that gives Bytes its text as a key.
+  opens io.cornerstone.client;
+
   // A qualified export does not reach a jar on the class path, where Surefire puts the dependencies
   // of tests. An open package does at run time, and stays hidden from the compiler.
   opens io.cornerstone.client.internal;

@@ -146,10 +146,18 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /** The text if it is printable ASCII, otherwise hexadecimal digits. Truncated after 64 bytes. */
-  @JsonKey
   @Override
   public String toString() {
-    int shown = Math.min(array.length, 64);
+    return text(Math.min(array.length, 64));
+  }
+
+  /** Jackson writes the key of a map so. A cut could make two keys equal. */
+  @JsonKey
+  private String jsonKey() {
+    return text(array.length);
+  }
+
+  private String text(int shown) {
     String more = array.length > shown ? "... (" + array.length + " bytes)" : "";
     for (int i = 0; i < shown; i++) {
       if (array[i] < 0x20 || array[i] > 0x7e) {

@@ -73,26 +73,28 @@ public final class TimerStatus<T> {
         .map(last -> new ItemFailure(last.error(), last.time(), last.worker(), last.delivery()));
   }
 
+  /** Generic, so that Jackson writes the type id of a payload whose type a caller declares. */
+  private record Json<T>(
+      String key,
+      @Nullable T payload,
+      @Nullable String payloadError,
+      String schedule,
+      Optional<Instant> nextRun,
+      boolean isPaused,
+      Optional<Instant> deadLetter,
+      Optional<ItemFailure> lastFailure) {}
+
   /** Does not throw, so that one timer with a bad payload or an unknown zone breaks no list. */
   @JsonValue
-  private Object json() {
-    record Json(
-        String key,
-        @Nullable Object payload,
-        @Nullable String payloadError,
-        String schedule,
-        Optional<Instant> nextRun,
-        boolean isPaused,
-        Optional<Instant> deadLetter,
-        Optional<ItemFailure> lastFailure) {}
-    Object payload = null;
+  private Json<T> json() {
+    T payload = null;
     String payloadError = null;
     try {
       payload = payload();
-    } catch (RuntimeException e) {
+    } catch (Exception e) { // A codec in Kotlin can throw any.
       payloadError = e.toString();
     }
-    return new Json(
+    return new Json<>(
         key,
         payload,
         payloadError,

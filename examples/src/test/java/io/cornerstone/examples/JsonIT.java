@@ -2,6 +2,8 @@ package io.cornerstone.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Diagnosis;
@@ -39,6 +41,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -98,6 +101,41 @@ class JsonIT {
             .containsExactlyInAnyOrderElementsOf(accessors(row.type()));
       }
     }
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+  sealed interface Command {}
+
+  @JsonTypeName("ship")
+  record Ship(String id) implements Command {}
+
+  @Test
+  void aPayloadKeepsTheTypeIdOfItsDeclaredType(Client client) throws Exception {
+    try (Coordinator coordinator = Coordinator.of(client)) {
+      Codec<Command> codec = Codec.of(_ -> KEY, _ -> new Ship("7"));
+      CoordinatedTimers<Command> timers = coordinator.timers("commands", codec);
+      timers.set("a", Schedule.at(TIME), new Ship("7"));
+      CoordinatedQueue<Command> queue = coordinator.queue("shipments", codec);
+      queue.put(new Ship("7"));
+      queue.take().fail(new PermanentFailureException("no paper")).join();
+
+      assertThat(
+              List.of(
+                  MAPPER
+                      .writerFor(new TypeReference<List<TimerStatus<Command>>>() {})
+                      .writeValueAsString(timers.list("", "", 1)),
+                  MAPPER
+                      .writerFor(new TypeReference<List<DeadLetter<Command>>>() {})
+                      .writeValueAsString(queue.deadLetters(1))))
+          .allSatisfy(json -> assertThat(json).contains("{\"type\":\"ship\",\"id\":\"7\"}"));
+    }
+  }
+
+  @Test
+  void theKeyOfAMapIsNotCut() {
+    String key = "k".repeat(65);
+
+    assertThat(MAPPER.writeValueAsString(Map.of(Bytes.of(key), 1))).contains('"' + key + '"');
   }
 
   /** Spring writes a list by the type that the controller declares. */

@@ -70,24 +70,26 @@ public final class DeadLetter<T> {
     return lastFailure;
   }
 
+  /** Generic, so that Jackson writes the type id of a payload whose type a caller declares. */
+  private record Json<T>(
+      String itemId,
+      @Nullable T payload,
+      @Nullable String payloadError,
+      Bytes encodedPayload,
+      int deliveries,
+      Optional<ItemFailure> lastFailure) {}
+
   /** Does not throw, so that one bad payload breaks no list. */
   @JsonValue
-  private Object json() {
-    record Json(
-        String itemId,
-        @Nullable Object payload,
-        @Nullable String payloadError,
-        Bytes encodedPayload,
-        int deliveries,
-        Optional<ItemFailure> lastFailure) {}
-    Object payload = null;
+  private Json<T> json() {
+    T payload = null;
     String payloadError = null;
     try {
       payload = payload();
-    } catch (RuntimeException e) {
+    } catch (Exception e) { // A codec in Kotlin can throw any.
       payloadError = e.toString();
     }
-    return new Json(itemId(), payload, payloadError, encoded, deliveries(), lastFailure);
+    return new Json<>(itemId(), payload, payloadError, encoded, deliveries(), lastFailure);
   }
 
   @Override

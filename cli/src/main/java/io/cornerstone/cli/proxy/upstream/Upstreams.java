@@ -83,7 +83,7 @@ public final class Upstreams implements AutoCloseable {
 
   /**
    * Returns the healthy members, or else the connected ones, or else all, in round-robin order.
-   * Those of another cluster are left out.
+   * Those that {@link Admission} refuses are left out.
    */
   private List<Upstream> candidates() {
     List<Upstream> all = members;
