@@ -87,6 +87,17 @@ class HttpServicesIT {
         .contains("\"version\":\"1\",\"value\":\"" + b64("1") + "\"}],\"count\":\"1\"}");
   }
 
+  /** etcd before 3.6.18 checks the permission for one key, and then serves all later ones too. */
+  @Test
+  void anExplicitEmptyRangeEndMeansOneKey() throws Exception {
+    for (String key : new String[] {"single/a", "single/b"}) {
+      assertThat(post("/v3/kv/put", "{\"key\":\"" + b64(key) + "\"}").statusCode()).isEqualTo(200);
+    }
+    String request = "{\"key\":\"" + b64("single/a") + "\",\"range_end\":\"\"}";
+    assertThat(post("/v3/kv/range", request).body()).contains("\"count\":\"1\"");
+    assertThat(post("/v3/kv/deleterange", request).body()).contains("\"deleted\":\"1\"");
+  }
+
   @Test
   void acceptsAllJsonFormsOfNamesAndNumbers() throws Exception {
     for (String body :
