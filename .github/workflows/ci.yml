@@ -65,6 +65,11 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: 26
+      # Each step downloads other artifacts, and only the first job saves a cache of a given key.
+      - name: Give the step a cache of its own
+        env:
+          STEP: ${{ matrix.step }}
+        run: mkdir -p target && echo "$STEP" >target/cache-key
       - uses: actions/setup-java@v6
         with:
           distribution: temurin
@@ -73,6 +78,11 @@ jobs:
             27
             25
           cache: maven
+          cache-dependency-path: |
+            **/pom.xml
+            .ci/steps
+            tools/consumers/**/run
+            target/cache-key
       - uses: stCarolas/setup-maven@v5
         with:
           maven-version: ${{ env.MAVEN_VERSION }}
