@@ -66,13 +66,16 @@
     <grpc.version>1.86.0</grpc.version>
     <!-- The line that gRPC asks for. Its generated code also runs on the protobuf 4 of an application, but not the other way round. -->
     <protobuf.version>3.25.9</protobuf.version>
-    <!-- We stay on the version that gRPC asks for. Its flavor for Android lacks methods, and must not replace the Guava of an application. -->
+    <!-- In the server's jar and the standalone kit, where no application chooses the version. -->
+    <bundled-protobuf.version>4.37.1</bundled-protobuf.version>
+    <!-- The version that gRPC asks for, since an application that names gRPC first runs us on that one. The flavor that
+         gRPC brings is for Android: it lacks methods, and must not replace the Guava of an application. -->
     <guava.version>33.7.2-jre</guava.version>
     <resilience4j.version>2.4.0</resilience4j.version>
-    <!-- Applications bring their own Micrometer and OpenTelemetry. With newer ones here, the compiler could choose methods that theirs lack. -->
-    <micrometer.version>1.15.0</micrometer.version>
-    <micrometer-tracing.version>1.5.0</micrometer-tracing.version>
-    <opentelemetry.version>1.50.0</opentelemetry.version>
+    <!-- Applications bring their own Micrometer and OpenTelemetry. CI's step class-paths runs the adapters on the oldest ones. -->
+    <micrometer.version>1.18.1</micrometer.version>
+    <micrometer-tracing.version>1.8.1</micrometer-tracing.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <!-- Applications bring their own Jackson too, so we stay on the lines that Spring Boot 3.5 and 4.0 set. -->
     <jackson2.version>2.21.10</jackson2.version>
@@ -115,6 +118,7 @@
     <maven-deploy-plugin.version>3.2.0</maven-deploy-plugin.version>
     <maven-site-plugin.version>3.22.0</maven-site-plugin.version>
     <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
+    <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
     <maven-enforcer-plugin.version>3.8.0</maven-enforcer-plugin.version>
     <maven-checkstyle-plugin.version>3.6.0</maven-checkstyle-plugin.version>
     <spotless-maven-plugin.version>3.12.0</spotless-maven-plugin.version>

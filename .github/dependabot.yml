@@ -14,10 +14,6 @@ updates:
       - benchmarks/baselines/**
     ignore:
       # Applications bring their own, so we compile against an old line. See docs/reference/supported-versions.md.
-      - dependency-name: io.micrometer:*
-        update-types: [version-update:semver-major, version-update:semver-minor]
-      - dependency-name: io.opentelemetry:*
-        update-types: [version-update:semver-major, version-update:semver-minor]
       - dependency-name: io.projectreactor:*
         update-types: [version-update:semver-major, version-update:semver-minor]
       - dependency-name: org.jetbrains.kotlin*

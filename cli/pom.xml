@@ -15,6 +15,7 @@
 
   <properties>
     <errorprone.futures>OFF</errorprone.futures>
+    <bundled-protobuf.directory>${project.build.directory}/protobuf</bundled-protobuf.directory>
   </properties>
 
   <dependencies>
@@ -72,6 +73,37 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- The executable jar has the newest protobuf. That is no dependency: the plain jar is a library, and classes
+             that are compiled against protobuf 4 can fail on 3. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>${maven-dependency-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>bundled-protobuf</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${bundled-protobuf.directory}</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.google.protobuf</groupId>
+                  <artifactId>protobuf-java</artifactId>
+                  <version>${bundled-protobuf.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>com.google.protobuf</groupId>
+                  <artifactId>protobuf-java-util</artifactId>
+                  <version>${bundled-protobuf.version}</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
@@ -85,6 +117,16 @@
               <!-- A second artifact beside the plain jar: libraries depend on that one, operators run this one. -->
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <outputFile>${project.build.directory}/cornerstone-server.jar</outputFile>
+              <artifactSet>
+                <excludes>
+                  <exclude>com.google.protobuf:protobuf-java</exclude>
+                  <exclude>com.google.protobuf:protobuf-java-util</exclude>
+                </excludes>
+              </artifactSet>
+              <extraJars>
+                <extraJar>${bundled-protobuf.directory}/protobuf-java-${bundled-protobuf.version}.jar</extraJar>
+                <extraJar>${bundled-protobuf.directory}/protobuf-java-util-${bundled-protobuf.version}.jar</extraJar>
+              </extraJars>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.cornerstone.cli.server.Main</mainClass>

@@ -117,7 +117,7 @@
         </property>
       </activation>
       <properties>
-        <jimfs.version>1.3.1</jimfs.version>
+        <jimfs.version>1.3.2</jimfs.version>
       </properties>
       <dependencies>
         <dependency>

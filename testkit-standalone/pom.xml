@@ -15,6 +15,7 @@
 
   <properties>
     <relocated>io.cornerstone.shaded</relocated>
+    <protobuf.version>${bundled-protobuf.version}</protobuf.version>
   </properties>
 
   <!-- Maven chooses one version of a jar for all scopes. So users get nothing from this POM but JUnit, and it is published as it is. -->

@@ -64,7 +64,7 @@
       <plugin>
         <groupId>io.quarkus</groupId>
         <artifactId>quarkus-maven-plugin</artifactId>
-        <!-- Held at the line that the guide for Quarkus names; it must match the BOM in run. -->
+        <!-- A line with long-term support, which the guide for Quarkus names. It must match the BOM in run. -->
         <version>3.33.2</version>
       </plugin>
     </plugins>
