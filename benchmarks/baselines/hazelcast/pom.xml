@@ -21,6 +21,7 @@
     <dependency>
       <groupId>com.hazelcast</groupId>
       <artifactId>hazelcast</artifactId>
+      <!-- Later versions have the CP subsystem only in the paid edition, so a reader could not repeat the comparison. -->
       <version>5.4.0</version>
     </dependency>
   </dependencies>
