@@ -81,7 +81,7 @@
     <jackson2.version>2.21.10</jackson2.version>
     <jackson3.version>3.1.10</jackson3.version>
     <gson.version>2.15.0</gson.version>
-    <shedlock.version>6.10.0</shedlock.version>
+    <shedlock.version>7.13.0</shedlock.version>
     <picocli.version>4.7.7</picocli.version>
     <jose4j.version>0.9.7</jose4j.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -572,7 +572,8 @@
                         <exclude>io.grpc:grpc-netty</exclude>
                         <exclude>io.netty:*</exclude>
                         <exclude>log4j:*</exclude>
-                        <exclude>commons-logging:*</exclude>
+                        <!-- Spring brings a later one, which writes to SLF4J. -->
+                        <exclude>commons-logging:commons-logging:(,1.3)</exclude>
                       </excludes>
                     </bannedDependencies>
                   </rules>

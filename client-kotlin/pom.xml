@@ -14,10 +14,11 @@
   <description>Extensions of the recipes for Kotlin, locks for coroutines, and suspend methods for the Spring Boot starter.</description>
 
   <properties>
-    <!-- Applications bring these: the first Kotlin for Java 25, and the libraries of Boot 3.5. consumer/test runs the same jar on the newest. -->
+    <!-- Applications bring these: the first Kotlin for Java 25, and the coroutines of Boot 3.5. consumer/test runs the same jar on the newest. -->
     <kotlin.version>2.3.21</kotlin.version>
     <kotlin-coroutines.version>1.8.1</kotlin-coroutines.version>
-    <reactor.version>3.7.19</reactor.version>
+    <!-- That of the newest Boot; consumer/test runs the same jar on Boot 4.0. -->
+    <reactor.version>3.9.1</reactor.version>
     <kotlin-maven-plugin.version>2.5.0</kotlin-maven-plugin.version>
     <ktlint.version>1.8.0</ktlint.version>
     <dokka.version>2.2.0</dokka.version>

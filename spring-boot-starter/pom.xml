@@ -11,20 +11,21 @@
 
   <artifactId>cornerstone-spring-boot-starter</artifactId>
   <name>Cornerstone Spring Boot starter</name>
-  <description>Locks, leaders, queues, discovery and configuration on etcd for Spring Boot 3.5 and 4.</description>
+  <description>Locks, leaders, queues, discovery and configuration on etcd for Spring Boot 4.</description>
 
-  <!-- The oldest versions that are served; tools/spring/test runs the same jar on the newest. No BOM is imported,
-       since Maven would download it for every build of the checkout, the quick start included. -->
+  <!-- No BOM is imported, since Maven would download it for every build of the checkout, the quick start included. -->
   <properties>
-    <!-- Applications bring these libraries. We compile against the lines of Boot 3.5, the oldest that we support. -->
-    <spring-boot.version>3.5.16</spring-boot.version>
-    <spring.version>6.2.19</spring.version>
-    <spring-cloud.version>4.3.3</spring-cloud.version>
-    <spring-integration.version>6.5.10</spring-integration.version>
-    <micrometer.version>1.15.12</micrometer.version>
-    <context-propagation.version>1.1.4</context-propagation.version>
-    <spring-security.version>6.5.11</spring-security.version>
-    <snakeyaml.version>2.4</snakeyaml.version>
+    <!-- Applications bring these libraries. We compile against the newest Boot; tools/spring/test runs the same jar on Boot 4.0. -->
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring.version>7.1.1</spring.version>
+    <spring-cloud.version>5.1.1</spring-cloud.version>
+    <spring-integration.version>7.2.1</spring-integration.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <context-propagation.version>1.2.1</context-propagation.version>
+    <spring-security.version>7.2.1</spring-security.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <!-- What applications read from this POM. Gradle picks the newest version of each jar, so a later one would mix two lines of Boot. -->
+    <spring-boot.required>4.0.10</spring-boot.required>
 
     <h2.version>2.6.260</h2.version>
     <awaitility.version>4.4.1</awaitility.version>
@@ -48,7 +49,7 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
-      <version>${spring-boot.version}</version>
+      <version>${spring-boot.required}</version>
     </dependency>
     <!-- Named here, and grpc-core before the others, for the reasons in the POM of client-core. -->
     <dependency>
@@ -131,6 +132,18 @@
       <optional>true</optional>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-health</artifactId>
+      <version>${spring-boot.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-testcontainers</artifactId>
+      <version>${spring-boot.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <optional>true</optional>
@@ -186,7 +199,7 @@
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-web</artifactId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
       <version>${spring-boot.version}</version>
       <scope>test</scope>
       <exclusions>
@@ -204,15 +217,46 @@
     </dependency>
     <!-- The load balancer's default cache, which its starter brings to applications. -->
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-cache</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.stoyanr</groupId>
       <artifactId>evictor</artifactId>
       <version>1.0.0</version>
       <scope>test</scope>
     </dependency>
+    <!-- One release behind shedlock-core: 7.13.0 of this jar does not resolve in our builds. -->
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-spring</artifactId>
-      <version>${shedlock.version}</version>
+      <version>7.12.0</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-micrometer-metrics</artifactId>
+      <version>${spring-boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.retry</groupId>
+      <artifactId>spring-retry</artifactId>
+      <version>2.0.13</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jsr310</artifactId>
+      <version>${jackson2.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jdk8</artifactId>
+      <version>${jackson2.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -224,7 +268,7 @@
     <dependency>
       <groupId>com.zaxxer</groupId>
       <artifactId>HikariCP</artifactId>
-      <version>6.3.3</version>
+      <version>7.1.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -276,4 +320,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Active in our build, and never for a POM in a repository. -->
+    <profile>
+      <id>newest-boot</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/java</exists>
+        </file>
+      </activation>
+      <properties>
+        <spring-boot.required>${spring-boot.version}</spring-boot.required>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -136,7 +136,7 @@
           <artifactId>kotlin-reflect</artifactId>
         </dependency>
         <dependency>
-          <groupId>${jackson.group}</groupId>
+          <groupId>tools.jackson.module</groupId>
           <artifactId>jackson-module-kotlin</artifactId>
         </dependency>
         <dependency>

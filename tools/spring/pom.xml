@@ -46,6 +46,7 @@
       <groupId>io.cornerstone</groupId>
       <artifactId>cornerstone-client-testkit</artifactId>
     </dependency>
+    <!-- The name that Boot 3.5 has too, for the step "unsupported". -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-web</artifactId>
@@ -59,6 +60,10 @@
       <artifactId>spring-boot-starter-test</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-testcontainers</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-core</artifactId>
     </dependency>
@@ -69,7 +74,7 @@
     <dependency>
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-spring</artifactId>
-      <version>6.10.0</version>
+      <version>7.12.0</version>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -129,18 +134,8 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Boot 4 has an artifact for each slice. -->
     <profile>
-      <id>slices-oldest</id>
-      <dependencies>
-        <dependency>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-starter-data-jpa</artifactId>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <id>slices-newest</id>
+      <id>slices</id>
       <dependencies>
         <dependency>
           <groupId>org.springframework.boot</groupId>

@@ -82,7 +82,7 @@
           <dependency>
             <groupId>org.springframework.grpc</groupId>
             <artifactId>spring-grpc-dependencies</artifactId>
-            <version>0.12.0</version>
+            <version>1.0.3</version>
             <type>pom</type>
             <scope>import</scope>
           </dependency>
@@ -113,7 +113,7 @@
       <dependencies>
         <dependency>
           <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-starter-web</artifactId>
+          <artifactId>spring-boot-starter-webmvc</artifactId>
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>
@@ -147,20 +147,6 @@
           <groupId>com.h2database</groupId>
           <artifactId>h2</artifactId>
         </dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <id>kafka-oldest</id>
-      <dependencies>
-        <dependency>
-          <groupId>org.springframework.kafka</groupId>
-          <artifactId>spring-kafka</artifactId>
-        </dependency>
-      </dependencies>
-    </profile>
-    <profile>
-      <id>kafka-newest</id>
-      <dependencies>
         <dependency>
           <groupId>org.springframework.boot</groupId>
           <artifactId>spring-boot-starter-kafka</artifactId>

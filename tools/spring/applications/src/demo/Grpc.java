@@ -49,7 +49,8 @@ public class Grpc {
   }
 
   public static void main(String[] arguments) throws Exception {
-    String host = SpringBootVersion.getVersion().startsWith("3.") ? "host" : "address";
+    // Boot 4.0 uses the starter of Spring gRPC, which has other properties.
+    String host = SpringBootVersion.getVersion().startsWith("4.0.") ? "host" : "address";
     Checks.run(
         Grpc.class,
         Grpc::check,

@@ -9,7 +9,7 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.test.AutoConfigureTestCluster;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.autoconfigure.web.servlet.WebMvcTest;
+import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
 import org.springframework.test.web.servlet.MockMvc;
 
 @WebMvcTest(Orders.class)

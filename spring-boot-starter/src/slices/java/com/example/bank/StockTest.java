@@ -7,7 +7,7 @@ import io.cornerstone.spring.JsonCodecs;
 import io.cornerstone.spring.test.AutoConfigureTestCluster;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.autoconfigure.jdbc.JdbcTest;
+import org.springframework.boot.jdbc.test.autoconfigure.JdbcTest;
 import org.springframework.context.annotation.Import;
 
 /** A slice without a web layer or JPA, in which only the annotation brings a JSON mapper. */

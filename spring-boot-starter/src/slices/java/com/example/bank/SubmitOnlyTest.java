@@ -10,7 +10,7 @@ import io.cornerstone.spring.test.AutoConfigureTestCluster;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.autoconfigure.web.servlet.WebMvcTest;
+import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
 import org.springframework.context.annotation.Import;
 
 /** The listeners of {@link Mails} are in the slice, but do not run. */

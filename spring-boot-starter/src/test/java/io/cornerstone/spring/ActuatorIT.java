@@ -22,7 +22,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/** Asks over HTTP, which is the same in Boot 3 and 4. */
+/** Asks over HTTP, as a monitor does. */
 @SpringBootTest(
     classes = ActuatorIT.Shop.class,
     webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,

@@ -180,7 +180,7 @@ class AnnotatedWorkEndIT {
   }
 
   private List<String> rows(String table) {
-    return db.queryForList("select who from " + table, String.class);
+    return db.query("select who from " + table, (row, _) -> row.getString(1));
   }
 
   private void assertRolledBackAndMeasuredAs(String end) {

@@ -1,5 +1,6 @@
 package io.cornerstone.spring;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -74,9 +75,10 @@ final class Contexts {
     assertThat(context).hasFailed();
     Class<?> type = internal("SetupFailureAnalyzer");
     FailureAnalysis analysis =
-        ((FailureAnalyzer) BeanUtils.instantiateClass(type)).analyze(context.getStartupFailure());
+        ((FailureAnalyzer) BeanUtils.instantiateClass(type))
+            .analyze(requireNonNull(context.getStartupFailure()));
     assertThat(analysis).as("the analysis of %s", context.getStartupFailure()).isNotNull();
-    return analysis.getDescription() + "\n" + analysis.getAction();
+    return requireNonNull(analysis).getDescription() + "\n" + analysis.getAction();
   }
 
   static void until(Callable<Boolean> condition) {

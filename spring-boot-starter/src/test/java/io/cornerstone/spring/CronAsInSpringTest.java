@@ -93,8 +93,7 @@ class CronAsInSpringTest {
   private String item(int min, int max, IntFunction<String> text) {
     int from = random.nextInt(min, max);
     int to = random.nextInt(from + 1, max + 1);
-    // Spring 6 reads a range from SUN to Sunday as the whole week, and Spring 7 does not.
-    String range = (from == 0 && to == 7 ? "0" : text.apply(from)) + "-" + text.apply(to);
+    String range = text.apply(from) + "-" + text.apply(to);
     String step = "/" + random.nextInt(1, max + 1);
     return switch (random.nextInt(7)) {
       case 0, 1 -> "*";

@@ -28,7 +28,7 @@ class GuideReactorIT {
   @Test
   void theLockLastsUntilTheWorkHasEnded(Client client) throws Exception {
     try (Coordinator coordinator = Coordinator.of(client)) {
-      CompletableFuture<String> result = report(coordinator).toFuture();
+      var result = report(coordinator).toFuture();
       assertThat(begun).succeedsWithin(PATIENCE);
       assertThat(coordinator.lock("locks/report").runIfFree(hold -> {})).isFalse();
 

@@ -250,9 +250,9 @@ class KeptLocksIT {
     });
   }
 
-  private LockRegistry registry() throws Exception {
+  private LockRegistry<?> registry() throws Exception {
     Class<?> type = Class.forName("io.cornerstone.spring.integration.ClusterLockRegistry");
-    return (LockRegistry)
+    return (LockRegistry<?>)
         BeanUtils.instantiateClass(
             type.getDeclaredConstructor(Coordinator.class, String.class), own, "");
   }

@@ -35,8 +35,7 @@ class OptionalLibrariesIT {
     JACKSON("jackson-|spring-boot-jackson", "Jackson"),
     SHEDLOCK("shedlock-core", "LockProvider"),
     INTEGRATION(
-        "spring-(integration|messaging|tx|retry)|react|micrometer-(commons|observation)",
-        "LockRegistry"),
+        "spring-(integration|messaging|tx)|react|micrometer-(commons|observation)", "LockRegistry"),
     CLOUD_COMMONS("spring-cloud-commons|spring-security-crypto", "DiscoveryClient"),
     CLOUD_CONTEXT("spring-cloud-context|spring-security-crypto", "cornerstoneCoordinator"),
     SERVER("cornerstone-server-embedded", "SingleMember");
@@ -60,7 +59,7 @@ class OptionalLibrariesIT {
       new URLClassLoader(
           urls(
               "cornerstone-client-(core|recipes)-|grpc-|proto|guava|failureaccess|perfmark|gson"
-                  + "|spring-(core|jcl|beans|context|aop|expression)-\\d|commons-logging"
+                  + "|spring-(core|beans|context|aop|expression)-\\d|commons-logging"
                   + "|micrometer-(commons|observation)|slf4j-api|resilience4j|jspecify"),
           ClassLoader.getPlatformClassLoader()) {
         /** Leaves the client's adapters for Jackson and Micrometer to the applications. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,7 +84,8 @@ class PoolInOutageIT {
             order(orders, db, pool);
             cluster.endOutage();
 
-            List<Integer> committed = db.queryForList("select * from orders", Integer.class);
+            List<@Nullable Integer> committed =
+                db.queryForList("select * from orders", Integer.class);
             assertThat(committed).hasSize(ORDERS + 1);
             Contexts.until(() -> orders.shipped().containsAll(committed));
           });

@@ -1,5 +1,6 @@
 package io.cornerstone.spring;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.cornerstone.client.codec.Codec;
@@ -51,7 +52,8 @@ class WorkSetupIT {
     }
 
     private static <C> String extract(ReceiverContext<C> receiver) {
-      return String.valueOf(receiver.getGetter().get(receiver.getCarrier(), "traceparent"));
+      return String.valueOf(
+          receiver.getGetter().get(requireNonNull(receiver.getCarrier()), "traceparent"));
     }
   }
 

@@ -1,5 +1,7 @@
 package io.cornerstone.spring.cloud;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.internal.environment.ParkingFuture;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.internal.text.Printable;
@@ -64,8 +66,9 @@ final class ClusterServiceRegistry implements ServiceRegistry<Registration> {
   }
 
   @Override
-  public void register(Registration registration) {
-    await(publish(coordinators.get(), registration), "registration");
+  public void register(@Nullable Registration registration) {
+    await(
+        publish(coordinators.get(), requireNonNull(registration, "registration")), "registration");
   }
 
   private synchronized CompletableFuture<?> publish(
@@ -84,10 +87,10 @@ final class ClusterServiceRegistry implements ServiceRegistry<Registration> {
   }
 
   @Override
-  public void deregister(Registration registration) {
+  public void deregister(@Nullable Registration registration) {
     Entry removed;
     synchronized (this) {
-      removed = entries.remove(Id.of(registration));
+      removed = entries.remove(Id.of(requireNonNull(registration, "registration")));
     }
     if (removed != null) {
       await(removed.remove(), "removal");

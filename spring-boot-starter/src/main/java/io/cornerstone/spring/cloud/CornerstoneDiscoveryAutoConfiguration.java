@@ -3,7 +3,6 @@ package io.cornerstone.spring.cloud;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.CornerstoneAutoConfiguration;
 import io.cornerstone.spring.internal.Connections;
-import io.cornerstone.spring.internal.actuator.ClusterHealth;
 import java.util.function.Supplier;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -80,8 +79,11 @@ public final class CornerstoneDiscoveryAutoConfiguration {
     return new ClusterDiscoveryClient(views);
   }
 
+  /** The type is named as text, since it cannot be loaded without Boot's module for health. */
   @Bean
-  @ConditionalOnBean(value = ClusterHealth.class, name = "cornerstoneDiscoveryClient")
+  @ConditionalOnBean(
+      type = "io.cornerstone.spring.internal.actuator.ClusterHealth",
+      name = "cornerstoneDiscoveryClient")
   static DiscoveryHealth cornerstoneDiscoveryHealth(
       BeanFactory beans, ObjectProvider<Coordinator> coordinator) {
     return new DiscoveryHealth(beans, Connections.lazily(coordinator));

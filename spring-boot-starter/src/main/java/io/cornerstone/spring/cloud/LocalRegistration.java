@@ -11,10 +11,7 @@ import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
-/**
- * This application as an instance. It takes the web server's port from the environment, since the
- * event with that port has another package in Boot 4.
- */
+/** This application as an instance. It takes the web server's port from the environment. */
 final class LocalRegistration implements Registration {
   private static final Set<String> WILDCARDS =
       Set.of("", "0.0.0.0", "::", "[::]", "::0", "0:0:0:0:0:0:0:0");

@@ -1,5 +1,7 @@
 package io.cornerstone.spring.config;
 
+import static java.util.Objects.requireNonNull;
+
 import java.beans.PropertyDescriptor;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +31,9 @@ final class BeanValues {
       changed.stream()
           .map(name -> ConfigurationPropertyName.adapt(name, '.'))
           .filter(prefix::isAncestorOf)
-          .forEach(
-              name -> saved.add(bean.getInstance(), name.subName(prefix.getNumberOfElements())));
+          .forEach(name ->
+              saved.add(
+                  requireNonNull(bean.getInstance()), name.subName(prefix.getNumberOfElements())));
     }
     return saved;
   }

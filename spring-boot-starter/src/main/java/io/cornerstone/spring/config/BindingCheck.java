@@ -1,5 +1,7 @@
 package io.cornerstone.spring.config;
 
+import static java.util.Objects.requireNonNull;
+
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,7 +108,7 @@ final class BindingCheck {
     Class<?> written =
         ClassUtils.getUserClass(
             Proxy.isProxyClass(type)
-                ? AopProxyUtils.ultimateTargetClass(bean.getInstance())
+                ? AopProxyUtils.ultimateTargetClass(requireNonNull(bean.getInstance()))
                 : type);
     return written == type ? reported : ResolvableType.forClass(written);
   }

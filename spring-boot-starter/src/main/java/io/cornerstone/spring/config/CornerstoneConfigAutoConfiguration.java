@@ -2,6 +2,8 @@ package io.cornerstone.spring.config;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.spring.CornerstoneAutoConfiguration;
+import io.cornerstone.spring.internal.ContainerDetails;
+import io.cornerstone.spring.internal.SetupException;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -45,6 +47,12 @@ public final class CornerstoneConfigAutoConfiguration {
     return beans -> {
       if (imports.isPending()) {
         imports.load(client.getObject());
+      } else if (imports.loaded().isPresent() && ContainerDetails.isIn(beans)) {
+        throw new SetupException(
+            "The imports were read from the cluster that the properties name, because a bean with"
+                + " @ServiceConnection is known only later. They would not be those of the container.",
+            "Declare the container as a static field of the test, or remove cornerstone.endpoints"
+                + " and cornerstone.embedded.enabled from the properties of the test.");
       }
     };
   }

@@ -1,8 +1,10 @@
 package io.cornerstone.spring.config;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.spring.internal.BootVersionCheck;
 import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.spring.internal.ClusterProbe;
+import io.cornerstone.spring.internal.ContainerDetails;
 import io.cornerstone.spring.internal.CornerstoneProperties;
 import io.cornerstone.spring.internal.EmbeddedCheck;
 import io.cornerstone.spring.internal.NearMisses;
@@ -44,6 +46,11 @@ final class ImportListener implements ApplicationListener<ApplicationPreparedEve
         || !flag(binder, "cornerstone.config.enabled", true)) {
       return;
     }
+    BootVersionCheck.run();
+    ConfigurableListableBeanFactory beans = event.getApplicationContext().getBeanFactory();
+    if (ContainerDetails.isIn(beans)) {
+      return; // The container replaces the properties, and the auto-configuration loads from it.
+    }
     boolean isEmbedded = flag(binder, "cornerstone.embedded.enabled", false);
     // Otherwise a bean may name the cluster, and the auto-configuration loads the imports.
     if (isEmbedded
@@ -61,7 +68,6 @@ final class ImportListener implements ApplicationListener<ApplicationPreparedEve
         }
         imports.load(client);
       }
-      ConfigurableListableBeanFactory beans = event.getApplicationContext().getBeanFactory();
       beans.registerSingleton(Imports.BEAN_NAME, imports);
       applyLogLevels(binder, beans);
     }

@@ -94,7 +94,7 @@ final class Values {
 
   private static boolean isActive(PropertySource<?> document, Predicate<Profiles> isActive) {
     String[] profiles =
-        new Binder(ConfigurationPropertySources.from(document))
+        new Binder(ConfigurationPropertySources.from(List.of(document)))
             .bind("spring.config.activate.on-profile", String[].class)
             .orElseGet(() -> new String[0]);
     return profiles.length == 0 || isActive.test(Profiles.of(profiles));

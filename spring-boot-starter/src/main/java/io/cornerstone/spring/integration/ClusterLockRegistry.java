@@ -9,20 +9,19 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.WeakHashMap;
 import java.util.concurrent.locks.Lock;
+import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.ExpirableLockRegistry;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
 import org.springframework.scheduling.TaskScheduler;
 
-/**
- * Hands out the coordinator's locks. The interface is raw in Spring Integration 7, where Spring
- * therefore injects this registry for any type argument.
- */
-final class ClusterLockRegistry implements ExpirableLockRegistry, RenewableLockRegistry {
+/** Hands out the coordinator's locks. */
+final class ClusterLockRegistry
+    implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock> {
   private final Coordinator coordinator;
   private final String prefix;
 
   /** The view of each lock of the coordinator that is in use. Guarded by itself. */
-  private final Map<Lock, WeakReference<Lock>> views = new WeakHashMap<>();
+  private final Map<Lock, WeakReference<DistributedLock>> views = new WeakHashMap<>();
 
   private final RegistryLock.Owners owners = new RegistryLock.Owners();
 
@@ -32,14 +31,14 @@ final class ClusterLockRegistry implements ExpirableLockRegistry, RenewableLockR
   }
 
   @Override
-  public Lock obtain(Object lockKey) {
+  public DistributedLock obtain(Object lockKey) {
     String name = name(lockKey);
     CoordinatedLock lock = coordinator.lock(name);
     synchronized (views) {
-      WeakReference<Lock> known = views.get(lock.asLock());
-      Lock view = known == null ? null : known.get();
+      WeakReference<DistributedLock> known = views.get(lock.asLock());
+      DistributedLock view = known == null ? null : known.get();
       if (view == null) {
-        view = new RegistryLock(name, lock, owners).asDistributedLock();
+        view = new RegistryLock(name, lock, owners);
         views.put(lock.asLock(), new WeakReference<>(view));
       }
       return view;
@@ -51,7 +50,7 @@ final class ClusterLockRegistry implements ExpirableLockRegistry, RenewableLockR
     lockOf(lockKey).renew();
   }
 
-  /** Of the interface in Spring Integration 7. */
+  @Override
   public void renewLock(Object lockKey, Duration ttl) {
     lockOf(lockKey).renew(ttl);
   }

@@ -7,9 +7,6 @@ import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.HoldLostException;
 import io.cornerstone.recipes.lock.internal.LockAccess;
 import io.cornerstone.spring.internal.Calls;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.Map;
@@ -20,16 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
-import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.util.Assert;
-import org.springframework.util.ClassUtils;
 
 /** A lock of the coordinator with the conventions of Spring Integration's registries. */
-final class RegistryLock implements Lock {
-  private static final @Nullable Class<?> DISTRIBUTED_LOCK = findDistributedLock();
-
+final class RegistryLock implements DistributedLock {
   private final String name;
   private final CoordinatedLock lock;
   private final Owners owners;
@@ -62,35 +55,6 @@ final class RegistryLock implements Lock {
     this.owners = owners;
   }
 
-  private static @Nullable Class<?> findDistributedLock() {
-    String type = "org.springframework.integration.support.locks.DistributedLock";
-    ClassLoader loader = LockRegistry.class.getClassLoader();
-    return ClassUtils.isPresent(type, loader) ? ClassUtils.resolveClassName(type, loader) : null;
-  }
-
-  /** This lock with the interface of Spring Integration 7, which version 6 does not have. */
-  Lock asDistributedLock() {
-    Class<?> type = DISTRIBUTED_LOCK;
-    return type == null
-        ? this
-        : (Lock)
-            Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, this::dispatch);
-  }
-
-  @SuppressWarnings("ReferenceEquality") // A lock is equal only to itself.
-  private @Nullable Object dispatch(Object proxy, Method method, Object[] arguments)
-      throws Throwable {
-    if (method.getName().equals("equals")) {
-      return proxy == arguments[0];
-    }
-    Method own = RegistryLock.class.getMethod(method.getName(), method.getParameterTypes());
-    try {
-      return own.invoke(this, arguments);
-    } catch (InvocationTargetException e) {
-      throw e.getTargetException();
-    }
-  }
-
   @Override
   public void lock() {
     refuseIfLost();
@@ -98,7 +62,8 @@ final class RegistryLock implements Lock {
     count();
   }
 
-  /** Of {@code DistributedLock}: the lock is released after its time to live. */
+  /** The lock is released after its time to live. */
+  @Override
   public void lock(Duration ttl) {
     requirePositive(ttl);
     lock();
@@ -124,7 +89,8 @@ final class RegistryLock implements Lock {
     return countIf(lock.asLock().tryLock(time, unit));
   }
 
-  /** Of {@code DistributedLock}: the lock is released after its time to live. */
+  /** The lock is released after its time to live. */
+  @Override
   public boolean tryLock(Duration wait, Duration ttl) throws InterruptedException {
     requirePositive(ttl);
     boolean isAcquired = tryLock(TimeUnit.NANOSECONDS.convert(wait), TimeUnit.NANOSECONDS);

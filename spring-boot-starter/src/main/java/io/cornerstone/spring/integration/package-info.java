@@ -3,9 +3,9 @@
  *
  * <h2>Locks</h2>
  *
- * <p>A key is a string, a number, a UUID or an enum constant. With Spring Integration 7, the
- * registry can be injected as {@code LockRegistry<DistributedLock>}. A time to live frees the lock
- * for other processes; threads of the same process still wait for {@code unlock}.
+ * <p>A key is a string, a number, a UUID or an enum constant. The registry can be injected as
+ * {@code LockRegistry<DistributedLock>}. A time to live frees the lock for other processes; threads
+ * of the same process still wait for {@code unlock}.
  *
  * <p>The registry is an {@code ExpirableLockRegistry} and a {@code RenewableLockRegistry}. Sessions
  * renew themselves, so {@code renewLock} only starts a time to live again, and throws {@link

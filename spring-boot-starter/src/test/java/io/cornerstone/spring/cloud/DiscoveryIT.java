@@ -1,6 +1,7 @@
 package io.cornerstone.spring.cloud;
 
 import static io.cornerstone.spring.AdapterCluster.eventually;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -135,7 +136,7 @@ class DiscoveryIT {
       assertThat(registry.<String>getStatus(self)).isEqualTo("OUT_OF_SERVICE");
 
       registry.setStatus(self, "up");
-      self.getMetadata().put("version", "2");
+      requireNonNull(self.getMetadata()).put("version", "2");
       registry.register(self);
       eventually(() -> stored().toString().contains("version"));
       assertThat(stored()).hasSize(1);

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -322,7 +323,7 @@ class ImportIT {
           public void beforeInitialize() {}
 
           @Override
-          public void setLogLevel(String logger, LogLevel level) {
+          public void setLogLevel(@Nullable String logger, @Nullable LogLevel level) {
             levels[0] = logger + "=" + level;
           }
         };

@@ -149,6 +149,11 @@ class LeaderElectionIT {
 
   private final class Endpoint extends AbstractEndpoint {
     @Override
+    public String getComponentType() {
+      return "test";
+    }
+
+    @Override
     protected void doStart() {
       log.add("start");
     }

@@ -3,7 +3,6 @@ package io.cornerstone.spring.integration;
 import static io.cornerstone.spring.AdapterCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.AdapterCluster;
@@ -17,24 +16,19 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.core.ResolvableType;
 import org.springframework.integration.leader.Candidate;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.DefaultCandidate;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.integration.support.locks.DefaultLockRegistry;
+import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
-import org.springframework.util.ClassUtils;
 
 class LockRegistryIT {
-  private static final String DISTRIBUTED =
-      "org.springframework.integration.support.locks.DistributedLock";
-
   @RegisterExtension final AdapterCluster cluster = new AdapterCluster();
 
   private final ClusterLockRegistry one = registry();
@@ -197,32 +191,16 @@ class LockRegistryIT {
   }
 
   @Test
-  void isARegistryOfDistributedLocksInVersion7() {
-    assumeTrue(ClassUtils.isPresent(DISTRIBUTED, null), "needs Spring Integration 7");
-    Class<?> type = ClassUtils.resolveClassName(DISTRIBUTED, null);
+  void isARegistryOfDistributedLocks() {
     runner()
+        .withBean(Injected.class)
         .run(context -> {
-          DependencyDescriptor generic =
-              new DependencyDescriptor(Injected.class.getDeclaredField("registry"), true) {
-                private static final long serialVersionUID = 1;
-
-                @Override
-                public ResolvableType getResolvableType() {
-                  return ResolvableType.forClassWithGenerics(RenewableLockRegistry.class, type);
-                }
-              };
-          Object registry =
-              context.getAutowireCapableBeanFactory().resolveDependency(generic, null);
-          assertThat(registry).isSameAs(context.getBean(LockRegistry.class));
-          Lock lock = context.getBean(LockRegistry.class).obtain("order");
-          type.getMethod("lock", Duration.class).invoke(lock, Duration.ofHours(1));
-          RenewableLockRegistry.class
-              .getMethod("renewLock", Object.class, Duration.class)
-              .invoke(registry, "order", Duration.ofHours(1));
-          assertThat(
-                  type.getMethod("tryLock", Duration.class, Duration.class)
-                      .invoke(other.obtain("order"), Duration.ZERO, Duration.ofHours(1)))
-              .isEqualTo(false);
+          Injected injected = context.getBean(Injected.class);
+          assertThat(injected.any()).isSameAs(injected.registry());
+          DistributedLock lock = injected.registry().obtain("order");
+          lock.lock(Duration.ofHours(1));
+          injected.registry().renewLock("order", Duration.ofHours(1));
+          assertThat(other.obtain("order").tryLock(Duration.ZERO, Duration.ofHours(1))).isFalse();
           lock.unlock();
         });
   }
@@ -251,5 +229,5 @@ class LockRegistryIT {
         .withPropertyValues("cornerstone.integration.leader.enabled=false");
   }
 
-  record Injected(RenewableLockRegistry registry) {}
+  record Injected(RenewableLockRegistry<DistributedLock> registry, LockRegistry<?> any) {}
 }

@@ -1,5 +1,6 @@
 package io.cornerstone.spring.integration;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +27,7 @@ class MetadataStoreIT {
       new ClusterMetadataStore(cluster.client(), "metadata/");
 
   @Test
+  @SuppressWarnings("NullAway") // It passes null on purpose.
   void answersAsTheStoreInMemoryDoes() {
     assertThat(answers(store)).isEqualTo(answers(new SimpleMetadataStore()));
     assertThatThrownBy(() -> store.put("a", null)).isInstanceOf(IllegalArgumentException.class);
@@ -74,7 +76,8 @@ class MetadataStoreIT {
             .runner(CornerstoneIntegrationAutoConfiguration.class)
             .withPropertyValues("cornerstone.integration.leader.enabled=false");
 
-    runner.run(context -> IntegrationContextUtils.getMetadataStore(context).put("a", "b"));
+    runner.run(
+        context -> requireNonNull(IntegrationContextUtils.getMetadataStore(context)).put("a", "b"));
 
     assertThat(store.get("a")).isEqualTo("b");
     runner

@@ -20,8 +20,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
 /** Adds what the application's libraries can use: health, meters and an endpoint. */
@@ -31,29 +32,22 @@ import org.springframework.context.annotation.Configuration;
 @ConditionalOnBean({Coordinator.class, CornerstoneProperties.class})
 final class ActuatorAutoConfiguration {
   @Bean
-  @Conditional(HealthIndicatorFactory.IsEnabled.class)
-  @ConditionalOnMissingBean(name = {"cornerstoneHealthIndicator", "cornerstoneHealthContributor"})
-  static ClusterHealth cornerstoneClusterHealth() {
-    return new ClusterHealth();
-  }
-
-  @Bean
-  @Conditional(HealthIndicatorFactory.IsEnabled.class)
-  @ConditionalOnMissingBean(name = {"cornerstoneHealthIndicator", "cornerstoneHealthContributor"})
-  static HealthIndicatorFactory cornerstoneHealthIndicator(
-      ObjectProvider<ClusterHealth> health,
-      ObjectProvider<Coordinator> coordinator,
-      ObjectProvider<NoServerHint> hint) {
-    // A factory is created to learn its type, which is too early for its dependencies.
-    return new HealthIndicatorFactory(
-        () -> health.getObject().check(coordinator.getObject(), hint.getObject()));
-  }
-
-  @Bean
   @ConditionalOnBean(EmbeddedMembers.Share.class)
   @ConditionalOnMissingBean(ApplicationAvailability.class)
   MemberAvailability applicationAvailability(ObjectProvider<EmbeddedMembers.Share> embedded) {
     return new MemberAvailability(embedded);
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(HealthIndicator.class)
+  @ConditionalOnEnabledHealthIndicator("cornerstone")
+  @ConditionalOnMissingBean(name = {"cornerstoneHealthIndicator", "cornerstoneHealthContributor"})
+  static final class WithHealth {
+    @Bean
+    ClusterHealth cornerstoneHealthIndicator(
+        ObjectProvider<Coordinator> coordinator, NoServerHint hint) {
+      return new ClusterHealth(Connections.lazily(coordinator), hint);
+    }
   }
 
   @Configuration(proxyBeanMethods = false)

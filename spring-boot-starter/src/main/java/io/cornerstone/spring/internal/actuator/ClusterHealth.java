@@ -13,12 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 
 /** Up while the cluster answers a linearizable read, which needs a majority of its members. */
-public final class ClusterHealth {
+public final class ClusterHealth implements HealthIndicator {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+  private final Supplier<Coordinator> connected;
+  private final NoServerHint hint;
   private final AtomicBoolean isFirst = new AtomicBoolean(true);
 
   /** Null until a check has ended. */
@@ -26,10 +31,15 @@ public final class ClusterHealth {
 
   private record Read(Optional<EtcdException> failure, long endNanos) {}
 
-  ClusterHealth() {}
+  ClusterHealth(Supplier<Coordinator> connected, NoServerHint hint) {
+    this.connected = connected;
+    this.hint = hint;
+  }
 
   /** The first check may be the first use of the client, and also has to connect. */
-  HealthIndicatorFactory.Report check(Coordinator coordinator, NoServerHint hint) {
+  @Override
+  public Health health() {
+    Coordinator coordinator = connected.get();
     Map<String, Object> details = new LinkedHashMap<>();
     Duration timeout =
         isFirst.getAndSet(false) ? coordinator.client().config().callTimeout() : TIMEOUT;
@@ -51,7 +61,9 @@ public final class ClusterHealth {
       details.putIfAbsent("error", String.valueOf(e.getMessage()));
     }
     details.put("session", coordinator.sessions().current().isPresent());
-    return new HealthIndicatorFactory.Report(!details.containsKey("error"), details);
+    return (details.containsKey("error") ? Health.down() : Health.up())
+        .withDetails(details)
+        .build();
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.cornerstone.spring.internal.methods;
 
+import static java.util.Objects.requireNonNull;
+
 import io.cornerstone.spring.internal.SetupException;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -49,8 +51,8 @@ final class SuspendMethods {
   }
 
   static Object continuation(MethodInvocation invocation) {
-    Object[] all = invocation.getArguments();
-    return all[all.length - 1];
+    @Nullable Object[] all = invocation.getArguments();
+    return requireNonNull(all[all.length - 1]);
   }
 
   /** The declared result of a {@code suspend} method. */
@@ -69,7 +71,7 @@ final class SuspendMethods {
    */
   static @Nullable Object proceed(MethodInvocation invocation, Object continuation)
       throws Throwable {
-    Object[] arguments = invocation.getArguments().clone();
+    @Nullable Object[] arguments = invocation.getArguments().clone();
     arguments[arguments.length - 1] = continuation;
     return ExposeInvocationInterceptor.INSTANCE.invoke(
         ((ProxyMethodInvocation) invocation).invocableClone(arguments));
