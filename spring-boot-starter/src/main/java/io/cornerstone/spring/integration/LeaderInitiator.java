@@ -5,10 +5,11 @@ import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
 import io.cornerstone.recipes.LeaderTask;
 import io.cornerstone.recipes.election.internal.Supervising;
+import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.spring.internal.Phases;
 import io.cornerstone.spring.internal.ReadyStart;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -24,8 +25,6 @@ import org.springframework.integration.leader.event.LeaderEventPublisher;
  */
 final class LeaderInitiator implements SmartLifecycle {
   private static final Log LOG = Log.of(LeaderInitiator.class);
-
-  private static final long RECHECK_MILLIS = 250;
 
   private final Supplier<Coordinator> coordinator;
   private final ReadyStart ready;
@@ -110,9 +109,10 @@ final class LeaderInitiator implements SmartLifecycle {
           notifyOf(
               "grant", () -> publisher.publishOnGranted(LeaderInitiator.this, this, getRole()));
         }
-        // A listener may have consumed the interrupt that ends the leadership.
-        while (isLeader() && isRunning) {
-          TimeUnit.MILLISECONDS.sleep(RECHECK_MILLIS);
+        // Each end of the leadership is first recorded, and then interrupts this thread. A listener
+        // may have consumed that interrupt.
+        if (isLeader() && isRunning && !Execution.isStoppedHere()) {
+          new CountDownLatch(1).await();
         }
       } finally {
         setTerm(null);

@@ -7,8 +7,11 @@ import io.cornerstone.spring.AdapterCluster;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.integration.endpoint.AbstractEndpoint;
@@ -135,6 +138,49 @@ class LeaderElectionIT {
           context.stop();
           context.start();
           awaitLog("granted", "a loses blocker", "granted");
+        });
+  }
+
+  @Test
+  void aLeaderWaitsWithoutATimer() {
+    AtomicReference<Thread> leader = new AtomicReference<>();
+    instance("a")
+        .withInitializer(context ->
+            context.addApplicationListener(event -> {
+              if (event instanceof OnGrantedEvent) {
+                leader.set(Thread.currentThread());
+              }
+            }))
+        .run(_ -> {
+          eventually(() ->
+              leader.get() instanceof Thread thread && thread.getState() == Thread.State.WAITING);
+          contexts.getFirst().yield();
+          awaitLog("a gets leader", "a loses leader");
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"yield", "expiry", "stop"})
+  void theLeadershipEndsAlthoughAListenerConsumesTheInterrupt(String end) {
+    instance("a")
+        .withInitializer(context ->
+            context.addApplicationListener(event -> {
+              if (event instanceof OnGrantedEvent && log.size() == 1) {
+                try {
+                  new CountDownLatch(1).await();
+                } catch (InterruptedException _) {
+                  log.add("consumed");
+                }
+              }
+            }))
+        .run(context -> {
+          awaitLog("a gets leader");
+          switch (end) {
+            case "yield" -> contexts.getFirst().yield();
+            case "expiry" -> cluster.expire("leaders/shop/leader/");
+            default -> context.stop();
+          }
+          awaitLog("a gets leader", "consumed", "a loses leader");
         });
   }
 

@@ -14,8 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,21 +23,19 @@ import org.jspecify.annotations.Nullable;
  * gate open, and returns only after the last call, so the instance never resigns under one.
  */
 final class LeaderGate {
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition callEnded = lock.newCondition();
   private final Client client;
   private final LongSupplier nanos;
 
   /** The gate has its own, because its interrupt must not stop a job or a handler that calls it. */
   private final RunningWork work;
 
-  @GuardedBy("lock")
+  @GuardedBy("this")
   private final Set<Call> calls = new HashSet<>();
 
-  @GuardedBy("lock")
+  @GuardedBy("this")
   private @Nullable CoordinatedHold leadership;
 
-  @GuardedBy("lock")
+  @GuardedBy("this")
   private boolean isDraining;
 
   private static final class Call {
@@ -58,13 +55,8 @@ final class LeaderGate {
     this.work = new RunningWork(client);
   }
 
-  boolean isLeader() {
-    lock.lock();
-    try {
-      return leadership != null && leadership.isHeld() && !isDraining;
-    } finally {
-      lock.unlock();
-    }
+  synchronized boolean isLeader() {
+    return leadership != null && leadership.isHeld() && !isDraining;
   }
 
   @Nullable Object invoke(
@@ -104,53 +96,37 @@ final class LeaderGate {
    */
   private Runnable retain(String election, Call call) {
     Call rest = new Call(call.hold, work.begin(election));
-    lock.lock();
-    try {
+    synchronized (this) {
       calls.add(rest);
-    } finally {
-      lock.unlock();
     }
     return () -> leave(rest);
   }
 
   /** While it drains, the gate admits only calls from within a running one. */
-  private @Nullable Call enter(String election) {
-    lock.lock();
-    try {
-      if (leadership == null || !leadership.isHeld()) {
-        return null;
-      }
-      Thread caller = Thread.currentThread();
-      if (isDraining && calls.stream().noneMatch(other -> other.thread.equals(caller))) {
-        return null;
-      }
-      Call call = new Call(leadership, work.begin(election));
-      calls.add(call);
-      return call;
-    } finally {
-      lock.unlock();
+  private synchronized @Nullable Call enter(String election) {
+    if (leadership == null || !leadership.isHeld()) {
+      return null;
     }
+    Thread caller = Thread.currentThread();
+    if (isDraining && calls.stream().noneMatch(other -> other.thread.equals(caller))) {
+      return null;
+    }
+    Call call = new Call(leadership, work.begin(election));
+    calls.add(call);
+    return call;
   }
 
-  private void leave(Call call) {
-    lock.lock();
-    try {
-      calls.remove(call);
-      call.activity.end();
-      call.activity.clearInterrupt(); // It was meant for the call, not for the thread's next task.
-      callEnded.signalAll();
-    } finally {
-      lock.unlock();
-    }
+  private synchronized void leave(Call call) {
+    calls.remove(call);
+    call.activity.end();
+    call.activity.clearInterrupt(); // It was meant for the call, not for the thread's next task.
+    notifyAll();
   }
 
   /** Admits calls until the thread is interrupted. */
   void serve(CoordinatedHold hold, Runnable onOpen) throws InterruptedException {
-    lock.lock();
-    try {
+    synchronized (this) {
       leadership = hold;
-    } finally {
-      lock.unlock();
     }
     try {
       onOpen.run();
@@ -160,36 +136,28 @@ final class LeaderGate {
     }
   }
 
-  private void shut() {
-    lock.lock();
-    try {
-      leadership = null;
-      work.interruptAll();
-      while (!calls.isEmpty()) {
-        try {
-          callEnded.await();
-        } catch (InterruptedException expected) {
-          // A second request to end, which has to wait for the calls as well.
-        }
+  private synchronized void shut() {
+    leadership = null;
+    work.interruptAll();
+    while (!calls.isEmpty()) {
+      try {
+        wait();
+      } catch (InterruptedException expected) {
+        // A second request to end, which has to wait for the calls as well.
       }
-    } finally {
-      lock.unlock();
     }
   }
 
   /** Admits no further calls, and waits for the running ones. */
-  void drain(Duration grace) {
+  synchronized void drain(Duration grace) {
     long end = nanos.getAsLong() + TimeLimits.nanos(grace);
-    lock.lock();
     try {
       isDraining = true;
       while (!calls.isEmpty() && end - nanos.getAsLong() > 0) {
-        var _ = callEnded.awaitNanos(end - nanos.getAsLong());
+        TimeUnit.NANOSECONDS.timedWait(this, end - nanos.getAsLong());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } finally {
-      lock.unlock();
     }
   }
 }
