@@ -15,7 +15,7 @@ import org.springframework.web.client.RestClient;
 @SpringBootApplication
 @EnableScheduling
 public class Shop {
-  public static void main(String[] arguments) {
+  static void main(String[] arguments) {
     SpringApplication.run(Shop.class, arguments);
   }
 

@@ -85,7 +85,7 @@ final class Instance {
     if (started.isEmpty()) {
       return Optional.empty();
     }
-    return ask("127.0.0.1:" + started.get(0).detail(), method, path);
+    return ask("127.0.0.1:" + started.getFirst().detail(), method, path);
   }
 
   /** As {@link #ask(String, String)}, at an address that discovery has given. */
@@ -98,8 +98,8 @@ final class Instance {
             .build();
     try {
       HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());
-      return Optional.of(response.body()).filter(body -> response.statusCode() == 200);
-    } catch (IOException e) {
+      return Optional.of(response.body()).filter(_ -> response.statusCode() == 200);
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

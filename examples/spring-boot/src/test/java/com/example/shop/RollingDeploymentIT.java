@@ -137,8 +137,7 @@ class RollingDeploymentIT {
 
   private static List<Instant> settlements(JdbcTemplate db) {
     return db.query(
-        "select time from settlement order by time",
-        (row, number) -> row.getTimestamp(1).toInstant());
+        "select time from settlement order by time", (row, _) -> row.getTimestamp(1).toInstant());
   }
 
   private static Duration longestGap(List<Instant> times) {

@@ -93,13 +93,13 @@ class ThreeProcessesIT {
 
   private void outage(TestCluster cluster) throws InterruptedException {
     awaitLeader();
-    order(instances.get(0));
+    order(instances.getFirst());
     try (Fault outage = cluster.faults().kill(cluster.member(0))) {
       Instant end = Instant.now().plus(TTL).plusSeconds(1);
       until(
           "the end of the sessions",
           () -> {
-            assertThat(instances.get(0).ask("GET", "/relay"))
+            assertThat(instances.getFirst().ask("GET", "/relay"))
                 .as("a call in the outage")
                 .isPresent();
             return !Instant.now().isBefore(end);
@@ -170,7 +170,7 @@ class ThreeProcessesIT {
   private void order(Instance at) throws InterruptedException {
     for (int i = 0; i < 6; i++) { // One for each handler.
       String number = Integer.toString(++ordered);
-      at.ask("POST", "/orders/" + number).ifPresent(answer -> accepted.add(number));
+      at.ask("POST", "/orders/" + number).ifPresent(_ -> accepted.add(number));
     }
   }
 

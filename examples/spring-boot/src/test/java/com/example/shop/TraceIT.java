@@ -82,7 +82,7 @@ class TraceIT {
   }
 
   private int order(Instance web) throws IOException, InterruptedException {
-    String address = "127.0.0.1:" + web.events(PORT).get(0).detail();
+    String address = "127.0.0.1:" + web.events(PORT).getFirst().detail();
     ordered++;
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://" + address + "/orders/" + ordered))

@@ -6,7 +6,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 /** A service whose orders reach their queue even if it dies right after the commit. */
 @SpringBootApplication
 public class Application {
-  public static void main(String[] arguments) {
+  static void main(String[] arguments) {
     SpringApplication.run(Application.class, arguments);
   }
 }

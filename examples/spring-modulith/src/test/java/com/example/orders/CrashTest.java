@@ -37,7 +37,7 @@ class CrashTest {
   private static final int KILLED = 137;
 
   private final TestNamespace keys = TestNamespace.open();
-  private final FaultProxy network = FaultProxy.before(keys.endpoints().get(0));
+  private final FaultProxy network = FaultProxy.before(keys.endpoints().getFirst());
   private final Coordinator observer = Coordinator.of(keys.newClient());
   @TempDir Path folder;
 
@@ -133,7 +133,7 @@ class CrashTest {
   static class Paused {
     @Bean
     ApplicationRunner pause(QueueListeners listeners) {
-      return arguments -> listeners.pause("shipping");
+      return _ -> listeners.pause("shipping");
     }
   }
 
@@ -141,7 +141,7 @@ class CrashTest {
   static class Killer implements WorkInterceptor {
     private static final boolean BEFORE_PUT = "before-put".equals(System.getProperty("kill"));
 
-    public static void main(String[] arguments) {
+    static void main(String[] arguments) {
       Class<?>[] sources = {Application.class, Paused.class, Killer.class};
       ConfigurableApplicationContext app = SpringApplication.run(sources, arguments);
       if (BEFORE_PUT) {
