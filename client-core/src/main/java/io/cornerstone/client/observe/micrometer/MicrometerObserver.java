@@ -91,8 +91,8 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
     Timer.Sample sample = Timer.start(registry);
     return outcome -> {
       Tags ofMethod = tags.and("method", method);
-      sample.stop(registry.timer("etcd.client.calls", ofMethod.and("outcome", outcome.label())));
-      registry.counter("etcd.client.call.attempts", ofMethod).increment(outcome.attempts());
+      sample.stop(timer("etcd.client.calls", ofMethod.and("outcome", outcome.label())));
+      counter("etcd.client.call.attempts", ofMethod).increment(outcome.attempts());
     };
   }
 
@@ -119,7 +119,7 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
 
   @Override
   public void watcherResynced(long revision, int events) {
-    registry.counter("etcd.client.watchers.resynced", tags).increment();
+    counter("etcd.client.watchers.resynced", tags).increment();
   }
 
   @Override
@@ -137,8 +137,7 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
 
   @Override
   public void waitEnded(String kind, String name, Duration waited, String outcome) {
-    registry
-        .timer("etcd.recipes.waits", of(kind, name).and("outcome", outcome))
+    timer("etcd.recipes.waits", of(kind, name).and("outcome", outcome))
         .record(TimeLimits.nanos(waited), TimeUnit.NANOSECONDS);
   }
 
@@ -175,11 +174,9 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
       case ELECTION -> decrement(leaderships(name));
       default -> holds(recipe).ended(held);
     }
-    registry
-        .timer("etcd.recipes.holds", recipe)
-        .record(TimeLimits.nanos(held), TimeUnit.NANOSECONDS);
+    timer("etcd.recipes.holds", recipe).record(TimeLimits.nanos(held), TimeUnit.NANOSECONDS);
     lossCause.ifPresent(
-        cause -> registry.counter("etcd.recipes.losses", recipe.and("cause", cause)).increment());
+        cause -> counter("etcd.recipes.losses", recipe.and("cause", cause)).increment());
   }
 
   @Override
@@ -205,9 +202,9 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
   private HandlerMeters handlers(String kind, String name) {
     Tags recipe = of(kind, name);
     return new HandlerMeters(
-        registry.timer("etcd.recipes.handlers", recipe.and("outcome", "ok")),
-        registry.timer("etcd.recipes.handlers", recipe.and("outcome", "failed")),
-        registry.counter("etcd.recipes.handlers.cutoffs", recipe));
+        timer("etcd.recipes.handlers", recipe.and("outcome", "ok")),
+        timer("etcd.recipes.handlers", recipe.and("outcome", "failed")),
+        counter("etcd.recipes.handlers.cutoffs", recipe));
   }
 
   @Override
@@ -255,6 +252,16 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
             SummedGauges.newPart(registry, "etcd.recipes.candidates", tags.and("name", label)));
   }
 
+  /** With {@code Tags}, the compiler would choose an overload that Micrometer 1.13 lacks. */
+  private Counter counter(String name, Iterable<Tag> labels) {
+    return registry.counter(name, labels);
+  }
+
+  /** Takes an {@code Iterable} for the same reason as {@link #counter}. */
+  private Timer timer(String name, Iterable<Tag> labels) {
+    return registry.timer(name, labels);
+  }
+
   private HoldGauges holds(Tags recipe) {
     return holds.computeIfAbsent(recipe, absent -> new HoldGauges(registry, recipe));
   }
@@ -269,6 +276,6 @@ public final class MicrometerObserver implements ClientObserver, RecipeObserver 
   }
 
   private void count(String name, String key, String value) {
-    registry.counter(name, tags.and(key, value)).increment();
+    counter(name, tags.and(key, value)).increment();
   }
 }
