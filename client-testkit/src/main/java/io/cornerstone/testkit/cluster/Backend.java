@@ -86,7 +86,7 @@ public sealed interface Backend {
    */
   record Container(String image, boolean mayPull) implements Backend {
     /** The image of {@code container} without a name. */
-    public static final String DEFAULT_IMAGE = "gcr.io/etcd-development/etcd:v3.6.14";
+    public static final String DEFAULT_IMAGE = "gcr.io/etcd-development/etcd:v3.6.18";
 
     /** Checks the argument for null. */
     public Container {

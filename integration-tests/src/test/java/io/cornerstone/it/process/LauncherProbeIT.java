@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Counts how often the launcher starts the JVM, on a script that acts as one. */
 class LauncherProbeIT {
@@ -29,18 +29,18 @@ class LauncherProbeIT {
   @TempDir private Path home;
 
   @ParameterizedTest
-  @ValueSource(strings = {"25", "28-ea", "33"})
-  void startsAJvmWithAReleaseFileOnce(String version) throws IOException {
+  @CsvSource({"25, true", "27.0.1, true", "28-ea, false", "33, false"})
+  void startsAJvmWithAReleaseFileOnce(String version, boolean allowsUnsafe) throws IOException {
     Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
-    assertThat(starts()).containsExactly("options=" + AGENT);
+    assertThat(starts(allowsUnsafe)).containsExactly("options=" + AGENT);
   }
 
   @Test
   void asksAWrapperForItsVersionWithoutTheUsersAgent() throws IOException {
-    assertThat(starts()).containsExactly("options=", "options=" + AGENT);
+    assertThat(starts(false)).containsExactly("options=", "options=" + AGENT);
   }
 
-  private List<String> starts() throws IOException {
+  private List<String> starts(boolean allowsUnsafe) throws IOException {
     Path java = Files.createDirectory(home.resolve("bin")).resolve("java");
     Files.writeString(java, JAVA);
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
@@ -61,7 +61,8 @@ class LauncherProbeIT {
             Duration.ofMinutes(1));
 
     assertThat(result.err()).isEmpty();
-    assertThat(result.out()).contains("server.jar").doesNotContain("unsafe-memory-access");
+    assertThat(result.out()).contains("server.jar");
+    assertThat(result.out().contains("unsafe-memory-access=allow")).isEqualTo(allowsUnsafe);
     return Files.readAllLines(Path.of(java + ".starts"));
   }
 }

@@ -99,7 +99,12 @@ enum Target {
     private static ServerBinary withArchive(List<String> plain) {
       List<String> command = new ArrayList<>(plain);
       // A JVM that cannot use the archive starts without it. It must not mention that.
-      command.addAll(1, List.of("-XX:AOTCache=" + archive(), "-Xlog:cds*=off,aot*=off"));
+      command.addAll(
+          1,
+          List.of(
+              "-XX:AOTCache=" + archive(),
+              "-Xlog:cds*=off,aot*=off",
+              "--sun-misc-unsafe-memory-access=allow")); // As the launcher does.
       return new ServerBinary("cornerstone", command);
     }
 
