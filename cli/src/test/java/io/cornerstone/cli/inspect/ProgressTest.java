@@ -9,7 +9,7 @@ import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.internal.layout.StuckRun;
 import io.cornerstone.recipes.internal.layout.TimerKeys;
-import io.cornerstone.recipes.queue.internal.count.FrontItems;
+import io.cornerstone.recipes.internal.operator.QueueMeter;
 import io.cornerstone.recipes.timer.internal.layout.TimerState;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +24,7 @@ class ProgressTest {
   private static final Instant NOW = Instant.parse("2030-01-07T12:00:00Z");
 
   private final List<Participant> participants = new ArrayList<>();
-  private final List<FrontItems.Item> front = new ArrayList<>();
+  private final List<QueueMeter.Item> front = new ArrayList<>();
   private final List<StuckRun> stuck = new ArrayList<>();
 
   private static KeyValue key(String key, String value, long lease) {
@@ -34,7 +34,7 @@ class ProgressTest {
   private String item(String key, String count, boolean isTaken, long dueSecondsAgo) {
     String id = TimerKeys.itemId(key, 1);
     Optional<Instant> dueAt = Optional.of(NOW.minusSeconds(dueSecondsAgo));
-    front.add(new FrontItems.Item(key("q/ready/" + id, count, 0), isTaken, dueAt));
+    front.add(new QueueMeter.Item(key("q/ready/" + id, count, 0), isTaken, dueAt));
     return id;
   }
 
