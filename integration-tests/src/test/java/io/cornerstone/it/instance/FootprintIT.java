@@ -113,7 +113,7 @@ final class FootprintIT {
       check(
           Map.of(
               "io.cornerstone.protocol.", 190,
-              "io.cornerstone.client.", 370,
+              "io.cornerstone.client.", 376,
               "io.cornerstone.recipes.", 368,
               "io.grpc.", 1320,
               "com.google.", 301,

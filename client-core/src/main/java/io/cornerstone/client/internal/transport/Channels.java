@@ -54,12 +54,9 @@ final class Channels {
     ConnectDeadline deadline = new ConnectDeadline(config.connectTimeout());
     HostAddresses addresses = new HostAddresses();
     NettyChannelBuilder builder =
-        switch (address) {
-          case Address.Tcp tcp -> tcp(tcp, threads, config, tls, own, deadline, addresses);
-          case Address.UnixSocket socket -> unixSocket(socket, deadline);
-          case Address.Local _ ->
-              throw new IllegalArgumentException("a local member has no socket");
-        };
+        address instanceof Address.Tcp tcp
+            ? tcp(tcp, threads, config, tls, own, deadline, addresses)
+            : unixSocket((Address.UnixSocket) address, deadline);
     builder
         .eventLoopGroup(threads.loops())
         .directExecutor()

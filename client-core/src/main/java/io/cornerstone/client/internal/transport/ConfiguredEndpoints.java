@@ -23,17 +23,16 @@ final class ConfiguredEndpoints {
   private final Set<Address> resolvedByJvm = new HashSet<>();
 
   ConfiguredEndpoints(List<EndpointSpec> specs) {
+    // No switch, because the first one takes long to link, and each start of a server comes here.
     for (EndpointSpec spec : specs) {
-      switch (spec) {
-        case EndpointSpec.Fixed(Address address) -> hasWorked.put(address, new AtomicBoolean());
-        case EndpointSpec.HostName host -> {
-          Address named = new Address.Tcp(host.name(), host.port(), host.isTls(), host.name());
-          hasWorked.put(named, new AtomicBoolean());
-          if (host.server().address().isEmpty()) {
-            resolvedByJvm.add(named);
-          }
+      if (spec instanceof EndpointSpec.Fixed fixed) {
+        hasWorked.put(fixed.address(), new AtomicBoolean());
+      } else if (spec instanceof EndpointSpec.HostName host) {
+        Address named = new Address.Tcp(host.name(), host.port(), host.isTls(), host.name());
+        hasWorked.put(named, new AtomicBoolean());
+        if (host.server().address().isEmpty()) {
+          resolvedByJvm.add(named);
         }
-        case EndpointSpec.ServiceName _ -> {}
       }
     }
   }

@@ -42,13 +42,7 @@ public final class TxnWire {
 
   private static boolean areReadOnly(List<Op> ops) {
     for (Op op : ops) {
-      boolean isReadOnly =
-          switch (op) {
-            case Op.Get _ -> true;
-            case Op.Put _, Op.Delete _ -> false;
-            case Op.Nested nested -> isReadOnly(nested);
-          };
-      if (!isReadOnly) {
+      if (!(op instanceof Op.Get || (op instanceof Op.Nested nested && isReadOnly(nested)))) {
         return false;
       }
     }
