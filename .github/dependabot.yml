@@ -13,21 +13,11 @@ updates:
       # The manual's figures were measured with these versions.
       - benchmarks/baselines/**
     ignore:
-      # Applications bring their own, so we compile against an old line. See docs/reference/supported-versions.md.
-      - dependency-name: io.projectreactor:*
-        update-types: [version-update:semver-major, version-update:semver-minor]
+      # Applications bring their own Kotlin, so we compile against an old line. See docs/reference/supported-versions.md.
       - dependency-name: org.jetbrains.kotlin*
         update-types: [version-update:semver-major, version-update:semver-minor]
-      # Spring has a rule for each group, so that spring-security-crypto, which we bundle, gets all updates.
-      - dependency-name: org.springframework:*
-        update-types: [version-update:semver-major, version-update:semver-minor]
-      - dependency-name: org.springframework.boot:*
-        update-types: [version-update:semver-major, version-update:semver-minor]
-      - dependency-name: org.springframework.cloud:*
-        update-types: [version-update:semver-major, version-update:semver-minor]
-      - dependency-name: org.springframework.integration:*
-        update-types: [version-update:semver-major, version-update:semver-minor]
-      - dependency-name: org.springframework.security:spring-security-core
+      # The starter names the oldest Boot that it supports, in spring-boot.required.
+      - dependency-name: org.springframework.boot:spring-boot-autoconfigure
         update-types: [version-update:semver-major, version-update:semver-minor]
       # Its major version follows gRPC.
       - dependency-name: com.google.protobuf:*
