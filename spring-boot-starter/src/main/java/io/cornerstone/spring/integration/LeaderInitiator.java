@@ -1,5 +1,8 @@
 package io.cornerstone.spring.integration;
 
+import io.cornerstone.internal.environment.CleanThreads;
+import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.internal.text.Log;
 import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.recipes.Hold;
@@ -8,8 +11,11 @@ import io.cornerstone.recipes.election.internal.Supervising;
 import io.cornerstone.recipes.internal.context.Execution;
 import io.cornerstone.spring.internal.Phases;
 import io.cornerstone.spring.internal.ReadyStart;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -33,7 +39,7 @@ final class LeaderInitiator implements SmartLifecycle {
   private final List<Role> roles;
   private final LeaderEventPublisher publisher;
 
-  /** Empty while no campaign runs. */
+  /** In the order of the roles. Empty while no campaign runs. */
   private volatile List<LeaderTask> tasks = List.of();
 
   private volatile boolean isRunning;
@@ -72,8 +78,25 @@ final class LeaderInitiator implements SmartLifecycle {
   public void stop() {
     ready.cancel();
     isRunning = false;
-    tasks.forEach(LeaderTask::close);
+    closeSideBySide(tasks);
     tasks = List.of();
+  }
+
+  /**
+   * A yield of all roles would not do, since the close would then interrupt their revocations. A
+   * listener that stops the context closes its own task itself, so that nothing waits for it.
+   */
+  private void closeSideBySide(List<LeaderTask> open) {
+    Executor threads = task -> CleanThreads.create("cornerstone-stop", false, task).start();
+    List<CompletableFuture<?>> ends = new ArrayList<>();
+    for (int i = 0; i < open.size(); i++) {
+      if (Thread.currentThread().equals(roles.get(i).taskThread)) {
+        open.get(i).close();
+      } else {
+        ends.add(ParkingFuture.runAsync(open.get(i)::close, threads));
+      }
+    }
+    Waiting.join(ParkingFuture.allOf(ends.toArray(CompletableFuture<?>[]::new)));
   }
 
   @Override
@@ -96,12 +119,16 @@ final class LeaderInitiator implements SmartLifecycle {
     /** Guarded by this, so that a yield never interrupts the revocation. */
     private @Nullable Term term;
 
+    /** Unlike the term, it lasts through the revocation. */
+    private volatile @Nullable Thread taskThread;
+
     Role(Candidate candidate) {
       this.candidate = candidate;
     }
 
     void lead(Hold hold) throws InterruptedException {
       Thread.currentThread().setContextClassLoader(loader);
+      taskThread = Thread.currentThread();
       setTerm(new Term(hold, Thread.currentThread()));
       try {
         candidate.onGranted(this);
@@ -120,6 +147,7 @@ final class LeaderInitiator implements SmartLifecycle {
         notifyOf("revocation", () -> candidate.onRevoked(this));
         notifyOf(
             "revocation", () -> publisher.publishOnRevoked(LeaderInitiator.this, this, getRole()));
+        taskThread = null;
         hold.release(); // Otherwise a quick yield would count as a task that returns by mistake.
       }
     }

@@ -7,6 +7,7 @@ import io.cornerstone.spring.AdapterCluster;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -20,6 +21,7 @@ import org.springframework.integration.leader.Candidate;
 import org.springframework.integration.leader.Context;
 import org.springframework.integration.leader.event.AbstractLeaderEvent;
 import org.springframework.integration.leader.event.OnGrantedEvent;
+import org.springframework.integration.leader.event.OnRevokedEvent;
 import org.springframework.integration.support.SmartLifecycleRoleController;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.integration.support.locks.DefaultLockRegistry;
@@ -181,6 +183,52 @@ class LeaderElectionIT {
             default -> context.stop();
           }
           awaitLog("a gets leader", "consumed", "a loses leader");
+        });
+  }
+
+  @Test
+  void theRevocationsOfAStopOverlapAndAreNotInterrupted() {
+    CountDownLatch begun = new CountDownLatch(2);
+    List<String> ends = new CopyOnWriteArrayList<>();
+    instance("a")
+        .withPropertyValues(
+            "cornerstone.integration.leader.roles=one,two", "cornerstone.close-timeout=30s")
+        .withInitializer(context ->
+            context.addApplicationListener(event -> {
+              if (event instanceof OnRevokedEvent) {
+                begun.countDown();
+                try {
+                  ends.add(begun.await(10, TimeUnit.SECONDS) ? "together" : "alone");
+                } catch (InterruptedException _) {
+                  ends.add("interrupted");
+                }
+              }
+            }))
+        .run(context -> {
+          eventually(() -> log.size() == 2);
+          context.stop();
+          assertThat(ends).containsExactly("together", "together");
+          assertThat(cluster.under("leaders/shop/")).isEmpty();
+        });
+  }
+
+  @Test
+  void aListenerThatStopsTheInitiatorDoesNotWaitForItself() {
+    AtomicReference<LeaderInitiator> initiator = new AtomicReference<>();
+    instance("a")
+        .withPropertyValues("cornerstone.close-timeout=1m")
+        .withInitializer(context ->
+            context.addApplicationListener(event -> {
+              if (event instanceof OnRevokedEvent && initiator.get() != null) {
+                initiator.get().stop();
+                log.add("stopped");
+              }
+            }))
+        .run(context -> {
+          awaitLog("a gets leader");
+          initiator.set(context.getBean(LeaderInitiator.class));
+          contexts.getFirst().yield();
+          awaitLog("a gets leader", "a loses leader", "stopped");
         });
   }
 
