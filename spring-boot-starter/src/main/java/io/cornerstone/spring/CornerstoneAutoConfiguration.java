@@ -9,6 +9,8 @@ import io.cornerstone.recipes.internal.coordinator.Context;
 import io.cornerstone.spring.internal.Clients;
 import io.cornerstone.spring.internal.ClusterProbe;
 import io.cornerstone.spring.internal.ClusterWarnings;
+import io.cornerstone.spring.internal.ContainerDetails;
+import io.cornerstone.spring.internal.ContainerSetup;
 import io.cornerstone.spring.internal.CornerstoneProperties;
 import io.cornerstone.spring.internal.EmbeddedCheck;
 import io.cornerstone.spring.internal.EmbeddedMembers;
@@ -30,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
@@ -54,8 +57,16 @@ import org.springframework.core.env.Environment;
 public final class CornerstoneAutoConfiguration {
   CornerstoneAutoConfiguration() {}
 
+  /** Boot has defined the container's details by now: its auto-configuration is the first. */
+  @Bean
+  @ConditionalOnBean(ContainerDetails.class)
+  static ContainerSetup cornerstoneContainerSetup() {
+    return new ContainerSetup();
+  }
+
   @Bean
   @ConditionalOnBooleanProperty("cornerstone.embedded.enabled")
+  @ConditionalOnMissingBean(ContainerDetails.class)
   EmbeddedMembers.Share cornerstoneEmbeddedMember(
       CornerstoneProperties properties, ApplicationContext context) {
     Environment environment = context.getEnvironment();

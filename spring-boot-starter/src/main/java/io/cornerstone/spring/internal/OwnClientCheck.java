@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.AnnotatedBeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -81,13 +82,8 @@ public final class OwnClientCheck implements SmartInitializingSingleton {
   }
 
   private void checkEndpoints(List<String> used) {
-    boolean isEmbedded = properties.embedded().enabled();
-    if (!isEmbedded
-        && Binder.get(context.getEnvironment())
-                .bind("cornerstone.endpoints", String[].class)
-                .orElse(new String[0])
-                .length
-            == 0) {
+    String source = sourceOfEndpoints();
+    if (source == null) {
       return;
     }
     List<String> meant = context.getBean(CornerstoneConnectionDetails.class).getEndpoints();
@@ -97,10 +93,21 @@ public final class OwnClientCheck implements SmartInitializingSingleton {
               + "but its endpoints %s include none of the configured %s."
                   .formatted(ShownEndpoints.of(used), ShownEndpoints.of(meant)),
           "Give it the endpoints of the bean CornerstoneConnectionDetails, or remove %s.%s"
-              .formatted(
-                  isEmbedded ? "cornerstone.embedded.enabled" : "cornerstone.endpoints",
-                  SECOND_CLIENT));
+              .formatted(source, SECOND_CLIENT));
     }
+  }
+
+  /** What names the cluster; null if that is left to the application's beans. */
+  private @Nullable String sourceOfEndpoints() {
+    if (ContainerDetails.isIn(context.getBeanFactory())) {
+      return "the container with @ServiceConnection";
+    }
+    if (properties.embedded().enabled()) {
+      return "cornerstone.embedded.enabled";
+    }
+    String name = "cornerstone.endpoints";
+    Binder binder = Binder.get(context.getEnvironment());
+    return binder.bind(name, String[].class).orElse(new String[0]).length == 0 ? null : name;
   }
 
   private void checkPrefix(String used) {
@@ -115,7 +122,7 @@ public final class OwnClientCheck implements SmartInitializingSingleton {
     }
   }
 
-  private static List<String> addresses(List<String> endpoints) {
+  static List<String> addresses(List<String> endpoints) {
     return endpoints.stream()
         .flatMap(text -> Endpoints.split(text).stream())
         .map(Endpoints::withoutLogin)

@@ -4,20 +4,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.cornerstone.client.Client;
+import io.cornerstone.client.ClientConfig;
+import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.AdapterCluster;
 import io.cornerstone.spring.CornerstoneAutoConfiguration;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
+import io.cornerstone.spring.test.AutoConfigureTestCluster;
 import io.cornerstone.testkit.host.Ports;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.testcontainers.service.connection.ServiceConnection;
 import org.springframework.boot.testcontainers.service.connection.ServiceConnectionAutoConfiguration;
@@ -26,6 +37,7 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContext;
@@ -150,9 +162,13 @@ class ServiceConnectionIT {
       })
   void aFieldReplacesTheEndpointsAlsoForImports(String image) {
     CONTAINER.image = image;
-    TestContext test = new TestContextManager(WithField.class).getTestContext();
+    inContextOf(WithField.class, ServiceConnectionIT::assertUsesContainer);
+  }
+
+  private static void inContextOf(Class<?> testClass, Consumer<ApplicationContext> check) {
+    TestContext test = new TestContextManager(testClass).getTestContext();
     try {
-      assertUsesContainer(test.getApplicationContext());
+      check.accept(test.getApplicationContext());
     } finally {
       test.markApplicationContextDirty(DirtiesContext.HierarchyMode.EXHAUSTIVE);
     }
@@ -180,5 +196,117 @@ class ServiceConnectionIT {
   void aBeanIsRefusedIfTheImportsCameFromOtherEndpoints() {
     assertThatThrownBy(() -> withBean(cluster.properties()).run().close())
         .hasMessageContaining("They would not be those of the container");
+  }
+
+  private ApplicationContextRunner runner() {
+    return new ApplicationContextRunner()
+        .withConfiguration(
+            AutoConfigurations.of(
+                CornerstoneAutoConfiguration.class, ServiceConnectionAutoConfiguration.class))
+        .withUserConfiguration(WithBean.class)
+        .withPropertyValues("cornerstone.key-prefix=" + cluster.config().keyPrefix());
+  }
+
+  @Test
+  void theEmbeddedMemberDoesNotStart(@TempDir Path data) {
+    runner()
+        .withPropertyValues(
+            "cornerstone.embedded.enabled=true",
+            "cornerstone.embedded.voters=1",
+            "cornerstone.embedded.client-url=http://127.0.0.1:" + Ports.free(),
+            "cornerstone.embedded.data-dir=" + data)
+        .run(context -> assertThat(endpointsOf(context)).containsExactly(containerEndpoint()));
+
+    assertThat(data).isEmptyDirectory();
+  }
+
+  private static List<String> endpointsOf(ApplicationContext context) {
+    return context.getBean(Client.class).config().endpoints();
+  }
+
+  private static String containerEndpoint() {
+    return CONTAINER.getHost() + ":" + CONTAINER.getMappedPort(2379);
+  }
+
+  /** Has the name of the starter's parameter, which Spring would prefer. */
+  static class OwnDetails {
+    @Bean
+    CornerstoneConnectionDetails details() {
+      List<String> endpoints = List.of("127.0.0.1:" + Ports.free());
+      return () -> endpoints;
+    }
+  }
+
+  static class PrimaryDetails {
+    @Bean
+    @Primary
+    CornerstoneConnectionDetails primaryDetails() {
+      return new OwnDetails().details();
+    }
+  }
+
+  @ContextConfiguration(classes = OwnDetails.class)
+  static class WithFieldAndDetails extends WithField {}
+
+  @ContextConfiguration(classes = PrimaryDetails.class)
+  static class WithFieldAndPrimaryDetails extends WithField {}
+
+  @ParameterizedTest
+  @ValueSource(classes = {OwnDetails.class, PrimaryDetails.class})
+  void aBeanOutranksTheDetailsOfTheApplication(Class<?> details) {
+    runner()
+        .withUserConfiguration(details)
+        .run(context -> assertThat(endpointsOf(context)).containsExactly(containerEndpoint()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {WithFieldAndDetails.class, WithFieldAndPrimaryDetails.class})
+  void aFieldOutranksTheDetailsOfTheApplication(Class<?> testClass) {
+    CONTAINER.image = "cornerstone";
+    inContextOf(
+        testClass,
+        context -> {
+          assertThat(context.getBeansOfType(CornerstoneConnectionDetails.class)).hasSize(2);
+          assertUsesContainer(context);
+        });
+  }
+
+  @Test
+  void aClientOfAnotherClusterFailsTheStart() {
+    ClientConfig other = cluster.config().withEndpoints("127.0.0.1:" + Ports.free());
+    runner()
+        .withBean(Client.class, () -> Client.connect(other))
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasMessageContainingAll(other.endpoints().getFirst(), containerEndpoint()));
+  }
+
+  @Test
+  @ExtendWith(OutputCaptureExtension.class)
+  void onlyACoordinatorOfAnotherClusterGetsAWarning(CapturedOutput output) {
+    String warning = "does not use the cluster of the test";
+    runner()
+        .withBean(
+            Client.class, () -> Client.connect(cluster.config().withEndpoints(containerEndpoint())))
+        .run(context -> assertThat(context).getBean(Coordinator.class).isNotNull());
+    assertThat(output).doesNotContain(warning);
+
+    runner()
+        .withBean(Coordinator.class, () -> Coordinator.of(cluster.client()))
+        .run(context -> assertThat(context).hasNotFailed());
+    assertThat(output).contains(warning + ", but " + cluster.client().config().endpoints());
+  }
+
+  @SpringBootTest(
+      classes = {Application.class, WithBean.class},
+      properties = {"spring.main.web-application-type=none", "spring.main.banner-mode=off"})
+  @AutoConfigureTestCluster
+  static class WithTestClusterToo {}
+
+  @Test
+  void aTestClusterBesideAContainerIsRefused() {
+    assertThatThrownBy(() -> inContextOf(WithTestClusterToo.class, _ -> {}))
+        .hasStackTraceContaining("both @AutoConfigureTestCluster and a container");
   }
 }

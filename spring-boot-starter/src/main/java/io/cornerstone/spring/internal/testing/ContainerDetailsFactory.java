@@ -1,6 +1,5 @@
 package io.cornerstone.spring.internal.testing;
 
-import io.cornerstone.spring.CornerstoneConnectionDetails;
 import io.cornerstone.spring.internal.ContainerDetails;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,9 +11,12 @@ import org.testcontainers.containers.Container;
 /**
  * Connects the application to a container of etcd or of our server that has {@code
  * ServiceConnection}. Boot skips this factory if its module for Testcontainers is absent.
+ *
+ * <p>Boot also skips the container if a bean has the type that this factory declares. So that is
+ * not the public type, of which the application may have a bean.
  */
 final class ContainerDetailsFactory
-    extends ContainerConnectionDetailsFactory<Container<?>, CornerstoneConnectionDetails> {
+    extends ContainerConnectionDetailsFactory<Container<?>, ContainerDetails> {
   private static final int CLIENT_PORT = 2379;
 
   /** Boot compares these with the name in the annotation, or else with the image's repository. */
@@ -26,7 +28,7 @@ final class ContainerDetailsFactory
   }
 
   @Override
-  protected CornerstoneConnectionDetails getContainerConnectionDetails(
+  protected ContainerDetails getContainerConnectionDetails(
       ContainerConnectionSource<Container<?>> source) {
     return new Details(source);
   }

@@ -2,10 +2,10 @@ package io.cornerstone.spring.internal.testing;
 
 import io.cornerstone.client.Client;
 import io.cornerstone.internal.environment.Waiting;
-import io.cornerstone.internal.text.Log;
-import io.cornerstone.recipes.Coordinator;
 import io.cornerstone.spring.CornerstoneConnectionDetails;
-import io.cornerstone.spring.internal.ShownEndpoints;
+import io.cornerstone.spring.internal.ContainerDetails;
+import io.cornerstone.spring.internal.OtherCluster;
+import io.cornerstone.spring.internal.SetupException;
 import io.cornerstone.spring.test.AutoConfigureTestCluster;
 import io.cornerstone.testkit.cluster.Capability;
 import io.cornerstone.testkit.cluster.TestCluster;
@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.ssl.SslBundle;
@@ -29,7 +29,6 @@ import org.springframework.test.context.event.AfterTestMethodEvent;
 
 /** The cluster of one context, and the properties that lead the application to it. */
 final class ContextCluster extends MapPropertySource {
-  private static final Log LOG = Log.of(ContextCluster.class);
   private static final String NAME = "cornerstoneTestCluster";
 
   private final @Nullable TestCluster own;
@@ -111,7 +110,8 @@ final class ContextCluster extends MapPropertySource {
             CornerstoneConnectionDetails.class, () -> new Details(endpoints, context));
     details.setPrimary(true);
     beans.registerBeanDefinition(NAME + "ConnectionDetails", details);
-    beans.addBeanPostProcessor(new OtherCluster(endpoints));
+    beans.addBeanPostProcessor(new OtherCluster(() -> endpoints));
+    context.addBeanFactoryPostProcessor(ContextCluster::refuseContainer);
     TestCluster cluster = own;
     if (cluster != null) {
       beans.registerSingleton("testCluster", cluster);
@@ -121,6 +121,14 @@ final class ContextCluster extends MapPropertySource {
           cluster.restartAll();
         }
       });
+    }
+  }
+
+  private static void refuseContainer(ListableBeanFactory beans) {
+    if (ContainerDetails.isIn(beans)) {
+      throw new SetupException(
+          "The test has both @AutoConfigureTestCluster and a container with @ServiceConnection, but the application can use only one cluster.",
+          "Remove one of the two annotations.");
     }
   }
 
@@ -152,24 +160,6 @@ final class ContextCluster extends MapPropertySource {
     private @Nullable String property(String name) {
       String value = context.getEnvironment().getProperty("cornerstone." + name, "");
       return value.isEmpty() ? null : value;
-    }
-  }
-
-  /** A coordinator of the application's own making could still work on a real cluster. */
-  private record OtherCluster(List<String> endpoints) implements BeanPostProcessor {
-    @Override
-    public Object postProcessBeforeInitialization(Object bean, String name) {
-      // A mock has no client.
-      if (bean instanceof Coordinator coordinator && coordinator.client() != null) {
-        List<String> used = coordinator.client().config().endpoints();
-        if (!endpoints.containsAll(used)) {
-          LOG.warn(
-              "the bean {} does not use the cluster of the test, but {}; give your own Client the endpoints of the bean CornerstoneConnectionDetails, and the prefix cornerstone.key-prefix",
-              name,
-              ShownEndpoints.of(used));
-        }
-      }
-      return bean;
     }
   }
 
