@@ -91,6 +91,7 @@ final class LeaderInitiator implements SmartLifecycle {
     List<CompletableFuture<?>> ends = new ArrayList<>();
     for (int i = 0; i < open.size(); i++) {
       if (Thread.currentThread().equals(roles.get(i).taskThread)) {
+        roles.get(i).setTerm(null); // Its own close does not interrupt it.
         open.get(i).close();
       } else {
         ends.add(ParkingFuture.runAsync(open.get(i)::close, threads));
@@ -138,7 +139,7 @@ final class LeaderInitiator implements SmartLifecycle {
         }
         // Each end of the leadership is first recorded, and then interrupts this thread. A listener
         // may have consumed that interrupt.
-        if (isLeader() && isRunning && !Execution.isStoppedHere()) {
+        if (isLeader() && !Execution.isStoppedHere()) {
           new CountDownLatch(1).await();
         }
       } finally {

@@ -190,12 +190,15 @@ class LeaderElectionIT {
   void theRevocationsOfAStopOverlapAndAreNotInterrupted() {
     CountDownLatch begun = new CountDownLatch(2);
     List<String> ends = new CopyOnWriteArrayList<>();
+    List<Thread> leaders = new CopyOnWriteArrayList<>();
     instance("a")
         .withPropertyValues(
             "cornerstone.integration.leader.roles=one,two", "cornerstone.close-timeout=30s")
         .withInitializer(context ->
             context.addApplicationListener(event -> {
-              if (event instanceof OnRevokedEvent) {
+              if (event instanceof OnGrantedEvent) {
+                leaders.add(Thread.currentThread());
+              } else if (event instanceof OnRevokedEvent) {
                 begun.countDown();
                 try {
                   ends.add(begun.await(10, TimeUnit.SECONDS) ? "together" : "alone");
@@ -205,7 +208,9 @@ class LeaderElectionIT {
               }
             }))
         .run(context -> {
-          eventually(() -> log.size() == 2);
+          eventually(() ->
+              leaders.stream().filter(each -> each.getState() == Thread.State.WAITING).count()
+                  == 2);
           context.stop();
           assertThat(ends).containsExactly("together", "together");
           assertThat(cluster.under("leaders/shop/")).isEmpty();
@@ -230,6 +235,19 @@ class LeaderElectionIT {
           contexts.getFirst().yield();
           awaitLog("a gets leader", "a loses leader", "stopped");
         });
+  }
+
+  @Test
+  void aListenerThatStopsTheInitiatorAtTheGrantEndsTheLeadership() {
+    instance("a")
+        .withInitializer(context ->
+            context.addApplicationListener(event -> {
+              if (event instanceof OnGrantedEvent
+                  && event.getSource() instanceof LeaderInitiator initiator) {
+                initiator.stop();
+              }
+            }))
+        .run(_ -> awaitLog("a gets leader", "a loses leader"));
   }
 
   @Test
