@@ -18,7 +18,7 @@ import org.testcontainers.containers.GenericContainer;
 class ContainerTest {
   @ServiceConnection
   static final GenericContainer<?> ETCD =
-      new GenericContainer<>("gcr.io/etcd-development/etcd:v3.6.14")
+      new GenericContainer<>("gcr.io/etcd-development/etcd:v3.6.18")
           .withEnv("ETCD_LISTEN_CLIENT_URLS", "http://0.0.0.0:2379")
           .withEnv("ETCD_ADVERTISE_CLIENT_URLS", "http://127.0.0.1:2379")
           .withExposedPorts(2379);
