@@ -56,7 +56,7 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
-    <!-- For @JsonValue, which Jackson 2 and 3 share. Applications do not need this jar. Use only annotations
+    <!-- For the annotations that Jackson 2 and 3 share. Applications do not need this jar. Use only annotations
          without arguments: javac warns of an argument if the annotation's class is missing. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -11,7 +11,6 @@ module io.cornerstone.client {
   requires java.naming;
   requires jdk.jfr;
   requires org.slf4j;
-  requires static com.fasterxml.jackson.annotation;
   requires static com.fasterxml.jackson.databind;
   requires static com.google.errorprone.annotations;
   requires static com.google.gson;
@@ -91,9 +90,6 @@ module io.cornerstone.client {
   // For suspending transactions that are nested.
   exports io.cornerstone.client.internal.stm to
       io.cornerstone.kotlin;
-
-  // For Jackson, which calls the private method that gives Bytes its text as a key.
-  opens io.cornerstone.client;
 
   // A qualified export does not reach a jar on the class path, where Surefire puts the dependencies
   // of tests. An open package does at run time, and stays hidden from the compiler.

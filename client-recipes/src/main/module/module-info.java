@@ -50,8 +50,11 @@ module io.cornerstone.recipes {
       io.cornerstone.spring;
   exports io.cornerstone.recipes.sync;
 
-  // For Jackson, which calls the private methods that give values their JSON.
+  // For Jackson, which writes values through private methods and internal classes.
   opens io.cornerstone.recipes;
+  opens io.cornerstone.recipes.job.internal.layout to
+      com.fasterxml.jackson.databind,
+      tools.jackson.databind;
   opens io.cornerstone.recipes.queue;
 
   // A qualified export does not reach a jar on the class path, where Surefire puts the dependencies

@@ -2,8 +2,6 @@ package io.cornerstone.client;
 
 import static java.util.Objects.requireNonNull;
 
-import com.fasterxml.jackson.annotation.JsonKey;
-import com.fasterxml.jackson.annotation.JsonValue;
 import io.cornerstone.client.internal.BytesAccess;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -109,8 +107,7 @@ public final class Bytes implements Comparable<Bytes> {
     return from == 0 ? this : new Bytes(Arrays.copyOfRange(array, from, array.length));
   }
 
-  /** Copies the bytes to a new array. Jackson writes them so, which is Base64 in JSON. */
-  @JsonValue
+  /** Copies the bytes to a new array. */
   public byte[] toByteArray() {
     return array.clone();
   }
@@ -148,16 +145,7 @@ public final class Bytes implements Comparable<Bytes> {
   /** The text if it is printable ASCII, otherwise hexadecimal digits. Truncated after 64 bytes. */
   @Override
   public String toString() {
-    return text(Math.min(array.length, 64));
-  }
-
-  /** Jackson writes the key of a map so. A cut could make two keys equal. */
-  @JsonKey
-  private String jsonKey() {
-    return text(array.length);
-  }
-
-  private String text(int shown) {
+    int shown = Math.min(array.length, 64);
     String more = array.length > shown ? "... (" + array.length + " bytes)" : "";
     for (int i = 0; i < shown; i++) {
       if (array[i] < 0x20 || array[i] > 0x7e) {

@@ -62,13 +62,7 @@ class ArchitectureTest {
         .resideOutsideOfPackage(JSON)
         .should()
         .dependOnClassesThat()
-        // Not Jackson's annotations, which the JVM ignores if their classes are missing.
-        .resideInAnyPackage(
-            "com.fasterxml.jackson.core..",
-            "com.fasterxml.jackson.databind..",
-            "tools.jackson..",
-            "com.google.gson..",
-            JSON)
+        .resideInAnyPackage("com.fasterxml..", "tools.jackson..", "com.google.gson..", JSON)
         .check(CLASSES);
     noClasses()
         .that()

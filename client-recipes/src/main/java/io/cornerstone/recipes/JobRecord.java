@@ -1,6 +1,6 @@
 package io.cornerstone.recipes;
 
-import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 
 /** A line in the {@linkplain CoordinatedJob#history history} of a job. */
@@ -20,49 +20,33 @@ public interface JobRecord {
   }
 
   /** See {@link JobRun#scheduledAt}. */
+  @JsonProperty
   Instant scheduledAt();
 
   /** How the run has ended. */
+  @JsonProperty
   Outcome outcome();
 
   /** See {@link JobRun#attempt}; 0 for missed times. */
+  @JsonProperty
   int attempt();
 
   /** Whether {@link CoordinatedJob#runNow} has started the run. */
   boolean isManual();
 
   /** The name of the instance that ran the job, or that found the times missed. */
+  @JsonProperty
   String instance();
 
   /** When the run started, by the clock of its instance. */
+  @JsonProperty
   Instant startedAt();
 
   /** When the run ended. After a crash, this is when another instance noticed it. */
+  @JsonProperty
   Instant endedAt();
 
   /** The error or the reason, as a text for people; empty after a success. */
+  @JsonProperty
   String detail();
-
-  /** Jackson writes the accessors of this interface, and nothing of the class behind it. */
-  @JsonValue
-  private Object json() {
-    record Json(
-        Instant scheduledAt,
-        Outcome outcome,
-        int attempt,
-        boolean isManual,
-        String instance,
-        Instant startedAt,
-        Instant endedAt,
-        String detail) {}
-    return new Json(
-        scheduledAt(),
-        outcome(),
-        attempt(),
-        isManual(),
-        instance(),
-        startedAt(),
-        endedAt(),
-        detail());
-  }
 }

@@ -1,6 +1,6 @@
 package io.cornerstone.recipes;
 
-import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -8,15 +8,18 @@ import java.util.Optional;
 /** The state of a job at one moment; see {@link CoordinatedJob#status}. */
 public interface JobStatus {
   /** The {@linkplain Schedule#toString text} of the schedule that is in effect. */
+  @JsonProperty
   String schedule();
 
   /** The next due time or retry. It is in the past if the job is late; empty if there is none. */
+  @JsonProperty
   Optional<Instant> nextRun();
 
   /** Whether the job is {@linkplain CoordinatedJob#pause paused}. */
   boolean isPaused();
 
   /** The name of the instance that runs the job now. */
+  @JsonProperty
   Optional<String> runningOn();
 
   /**
@@ -29,23 +32,10 @@ public interface JobStatus {
   }
 
   /** When the last successful run ended. */
+  @JsonProperty
   Optional<Instant> lastSuccess();
 
   /** The names of the instances that have scheduled the job. Without one, it does not run. */
+  @JsonProperty
   List<String> instances();
-
-  /** Jackson writes the accessors of this interface, and nothing of the class behind it. */
-  @JsonValue
-  private Object json() {
-    record Json(
-        String schedule,
-        Optional<Instant> nextRun,
-        boolean isPaused,
-        Optional<String> runningOn,
-        boolean isStuck,
-        Optional<Instant> lastSuccess,
-        List<String> instances) {}
-    return new Json(
-        schedule(), nextRun(), isPaused(), runningOn(), isStuck(), lastSuccess(), instances());
-  }
 }

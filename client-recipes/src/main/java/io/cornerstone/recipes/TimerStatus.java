@@ -1,6 +1,6 @@
 package io.cornerstone.recipes;
 
-import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.recipes.internal.layout.schedule.ScheduleText;
 import io.cornerstone.recipes.queue.ItemFailure;
@@ -30,6 +30,7 @@ public final class TimerStatus<T> {
   }
 
   /** The key with which the timer was set. */
+  @JsonProperty
   public String key() {
     return key;
   }
@@ -52,6 +53,7 @@ public final class TimerStatus<T> {
    * The due time of the run that is under way, is being retried, or comes next. Empty if only a
    * dead letter is left. A paused timer keeps its due time, which can therefore be in the past.
    */
+  @JsonProperty
   public Optional<Instant> nextRun() {
     return state.runAt();
   }
@@ -62,47 +64,43 @@ public final class TimerStatus<T> {
   }
 
   /** The due time of the latest run that has failed for good, until it is replayed or dismissed. */
+  @JsonProperty
   public Optional<Instant> deadLetter() {
     return state.deadLetter();
   }
 
   /** Why the dead letter has failed; without one, the last failure of a run that is retried. */
+  @JsonProperty
   public Optional<ItemFailure> lastFailure() {
     return state
         .failure()
         .map(last -> new ItemFailure(last.error(), last.time(), last.worker(), last.delivery()));
   }
 
-  /** Generic, so that Jackson writes the type id of a payload whose type a caller declares. */
-  private record Json<T>(
-      String key,
-      @Nullable T payload,
-      @Nullable String payloadError,
-      String schedule,
-      Optional<Instant> nextRun,
-      boolean isPaused,
-      Optional<Instant> deadLetter,
-      Optional<ItemFailure> lastFailure) {}
-
-  /** Does not throw, so that one timer with a bad payload or an unknown zone breaks no list. */
-  @JsonValue
-  private Json<T> json() {
-    T payload = null;
-    String payloadError = null;
+  /** For Jackson, like the following methods. One bad payload must break no list. */
+  @JsonProperty
+  private @Nullable T getPayload() {
     try {
-      payload = payload();
-    } catch (Exception e) { // A codec in Kotlin can throw any.
-      payloadError = e.toString();
+      return payload();
+    } catch (Exception _) { // A codec in Kotlin can throw any.
+      return null;
     }
-    return new Json<>(
-        key,
-        payload,
-        payloadError,
-        state.schedule(),
-        nextRun(),
-        isPaused(),
-        deadLetter(),
-        lastFailure());
+  }
+
+  @JsonProperty
+  private @Nullable String getPayloadError() {
+    try {
+      var _ = payload();
+      return null;
+    } catch (Exception e) {
+      return e.toString();
+    }
+  }
+
+  /** The text is not parsed, since this JVM may not know its zone. */
+  @JsonProperty
+  private String getSchedule() {
+    return state.schedule();
   }
 
   @Override

@@ -2,13 +2,14 @@ package io.cornerstone.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.Client;
 import io.cornerstone.client.Diagnosis;
 import io.cornerstone.client.codec.Codec;
-import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.lease.LeaseId;
 import io.cornerstone.recipes.ContenderStatus;
 import io.cornerstone.recipes.CoordinatedJob;
@@ -20,8 +21,6 @@ import io.cornerstone.recipes.JobStatus;
 import io.cornerstone.recipes.Schedule;
 import io.cornerstone.recipes.TimerCounts;
 import io.cornerstone.recipes.TimerStatus;
-import io.cornerstone.recipes.election.Leader;
-import io.cornerstone.recipes.group.GroupMember;
 import io.cornerstone.recipes.grpc.Endpoint;
 import io.cornerstone.recipes.lock.ContenderView;
 import io.cornerstone.recipes.queue.DeadLetter;
@@ -36,7 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
@@ -51,7 +50,6 @@ class JsonIT {
   private static final JsonMapper MAPPER = new JsonMapper();
   private static final Instant TIME = Instant.parse("2100-01-01T00:00:00Z");
   private static final Bytes KEY = Bytes.of("a");
-  private static final Bytes BINARY = Bytes.fromHex("ff00");
   private static final LeaseId LEASE = new LeaseId(7);
 
   private static final Codec<String> PICKY =
@@ -67,7 +65,7 @@ class JsonIT {
   /** A value, its declared type, and some of the properties that its JSON must have. */
   private record Row(Class<?> type, Object value, String properties) {}
 
-  private record Settings(Schedule schedule, Map<Bytes, Bytes> values) {}
+  private record Settings(Schedule schedule) {}
 
   @Test
   void eachValueIsWrittenWhole(TestCluster cluster, Client client) throws Exception {
@@ -88,7 +86,7 @@ class JsonIT {
           .assertThat(json.properties())
           .as(name)
           .containsAll(MAPPER.readTree(row.properties().replace('\'', '"')).properties());
-      softly.assertThat(inAList(row)).as(name).isEqualTo("[" + json + "]");
+      softly.assertThat(MAPPER.readTree(inAList(row)).values()).as(name).containsExactly(json);
     }
     softly.assertAll();
   }
@@ -131,11 +129,24 @@ class JsonIT {
     }
   }
 
-  @Test
-  void theKeyOfAMapIsNotCut() {
-    String key = "k".repeat(65);
+  interface Renamed {
+    @JsonProperty("id")
+    String key();
+  }
 
-    assertThat(MAPPER.writeValueAsString(Map.of(Bytes.of(key), 1))).contains('"' + key + '"');
+  @JsonIgnoreProperties("payload")
+  interface WithoutPayload extends Renamed {}
+
+  @Test
+  void aMixInOfTheApplicationApplies(Client client) throws Exception {
+    JsonMapper mapper =
+        JsonMapper.builder().addMixIn(TimerStatus.class, WithoutPayload.class).build();
+    try (Coordinator coordinator = Coordinator.of(client)) {
+      assertThat(
+              mapper.<JsonNode>valueToTree(timers(coordinator).getFirst().value()).propertyNames())
+          .contains("id", "nextRun")
+          .doesNotContain("key", "payload");
+    }
   }
 
   /** Spring writes a list by the type that the controller declares. */
@@ -153,21 +164,17 @@ class JsonIT {
         .filter(method -> Modifier.isPublic(method.getModifiers()))
         .map(Method::getName)
         .filter(name -> !name.equals("toString"))
+        .map(name -> name.matches("is[A-Z].*") ? name.substring(2).toLowerCase(Locale.ROOT) : name)
         .toList();
   }
 
   private static List<Row> plainValues() {
     return List.of(
-        row(
-            new Settings(Schedule.every(Duration.ofMinutes(5)), Map.of(KEY, BINARY)),
-            "{'schedule': 'every PT5M', 'values': {'a': '/wA='}}"),
+        row(new Settings(Schedule.every(Duration.ofMinutes(5))), "{'schedule': 'every PT5M'}"),
         row(
             new ContenderStatus(true, 3, 1, Optional.empty(), Optional.of("anna")),
             "{'isHolder': true, 'side': null, 'instanceName': 'anna'}"),
         row(new ContenderView("anna", LEASE, 3), "{'lease': {'value': 7, 'none': false}}"),
-        row(new Leader(KEY, BINARY, 3), "{'key': 'YQ==', 'value': '/wA='}"),
-        row(new GroupMember(KEY, BINARY, 3, LEASE), "{'key': 'YQ==', 'value': '/wA='}"),
-        row(new KeyValue(KEY, BINARY, 1, 2, 3, LEASE), "{'key': 'YQ==', 'value': '/wA='}"),
         row(new Endpoint("127.0.0.1:80", ""), "{'address': '127.0.0.1:80'}"),
         row(new QueueCounts(1, 2, 3, 4), "{'dead': 4}"),
         row(new TimerCounts(1, 2, 3, 4, 5), "{'paused': 5}"),
@@ -189,14 +196,14 @@ class JsonIT {
             TimerStatus.class,
             both.getFirst(),
             """
-            {'key': 'a', 'payload': 'good', 'payloadError': null, 'isPaused': false,
+            {'key': 'a', 'payload': 'good', 'payloadError': null, 'paused': false,
              'schedule': 'at 2100-01-01T00:00:00Z', 'nextRun': '2100-01-01T00:00:00Z'}
             """),
         new Row(
             TimerStatus.class,
             both.getLast(),
             """
-            {'key': 'b', 'payload': null, 'isPaused': true,
+            {'key': 'b', 'payload': null, 'paused': true,
              'payloadError': 'java.lang.IllegalArgumentException: unreadable'}
             """));
   }
@@ -210,11 +217,11 @@ class JsonIT {
         new Row(
             JobStatus.class,
             job.status().orElseThrow(),
-            "{'schedule': 'on demand', 'nextRun': null, 'isPaused': false}"),
+            "{'schedule': 'on demand', 'nextRun': null, 'paused': false}"),
         new Row(
             JobRecord.class,
             job.history().getFirst(),
-            "{'outcome': 'SUCCEEDED', 'attempt': 1, 'isManual': true}"));
+            "{'outcome': 'SUCCEEDED', 'attempt': 1, 'manual': true}"));
   }
 
   private static List<Row> deadLetters(Coordinator coordinator) throws InterruptedException {

@@ -1,6 +1,6 @@
 package io.cornerstone.recipes.queue;
 
-import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.codec.Codec;
 import io.cornerstone.client.kv.KeyValue;
@@ -50,11 +50,13 @@ public final class DeadLetter<T> {
   }
 
   /** See {@link Delivery#itemId}. */
+  @JsonProperty
   public String itemId() {
     return ItemIds.idOf(entry.key());
   }
 
   /** How often the item was delivered. */
+  @JsonProperty
   public int deliveries() {
     return (int) Backlog.deliveries(entry);
   }
@@ -66,30 +68,34 @@ public final class DeadLetter<T> {
    * letter need not have one. So the result can be empty, or the failure of an earlier {@linkplain
    * ItemFailure#delivery delivery}.
    */
+  @JsonProperty
   public Optional<ItemFailure> lastFailure() {
     return lastFailure;
   }
 
-  /** Generic, so that Jackson writes the type id of a payload whose type a caller declares. */
-  private record Json<T>(
-      String itemId,
-      @Nullable T payload,
-      @Nullable String payloadError,
-      Bytes encodedPayload,
-      int deliveries,
-      Optional<ItemFailure> lastFailure) {}
-
-  /** Does not throw, so that one bad payload breaks no list. */
-  @JsonValue
-  private Json<T> json() {
-    T payload = null;
-    String payloadError = null;
+  /** For Jackson, like the following methods. One bad payload must break no list. */
+  @JsonProperty
+  private @Nullable T getPayload() {
     try {
-      payload = payload();
-    } catch (Exception e) { // A codec in Kotlin can throw any.
-      payloadError = e.toString();
+      return payload();
+    } catch (Exception _) { // A codec in Kotlin can throw any.
+      return null;
     }
-    return new Json<>(itemId(), payload, payloadError, encoded, deliveries(), lastFailure);
+  }
+
+  @JsonProperty
+  private @Nullable String getPayloadError() {
+    try {
+      var _ = payload();
+      return null;
+    } catch (Exception e) {
+      return e.toString();
+    }
+  }
+
+  @JsonProperty
+  private byte[] getEncodedPayload() {
+    return encoded.toByteArray();
   }
 
   @Override

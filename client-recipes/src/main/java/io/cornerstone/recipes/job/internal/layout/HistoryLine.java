@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.job.internal.layout;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.cornerstone.client.Bytes;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.JobRecord;
@@ -18,16 +19,16 @@ import java.util.Optional;
  * @param missedUntil is the last of the missed times, if the line records such times
  */
 public record HistoryLine(
-    long number,
+    @JsonIgnore long number,
     Instant scheduledAt,
     Outcome outcome,
     int attempt,
-    boolean isManual,
+    boolean manual,
     String instance,
     Instant startedAt,
     Instant endedAt,
     String detail,
-    Optional<Instant> missedUntil)
+    @JsonIgnore Optional<Instant> missedUntil)
     implements JobRecord {
   /**
    * A run that was stopped has this detail. Its outcome is {@code CUT_OFF}, because the stored form
@@ -73,10 +74,17 @@ public record HistoryLine(
                 fields.anyTime("until")));
   }
 
+  @Override
+  public boolean isManual() {
+    return manual;
+  }
+
+  @JsonIgnore
   public boolean isStopped() {
     return outcome == Outcome.CUT_OFF && detail.startsWith(STOPPED);
   }
 
+  @JsonIgnore
   public boolean isGivenUp() {
     return outcome != Outcome.FAILED && detail.endsWith(GIVEN_UP);
   }
@@ -92,16 +100,7 @@ public record HistoryLine(
 
   private HistoryLine with(Instant end, String text) {
     return new HistoryLine(
-        number,
-        scheduledAt,
-        outcome,
-        attempt,
-        isManual,
-        instance,
-        startedAt,
-        end,
-        text,
-        missedUntil);
+        number, scheduledAt, outcome, attempt, manual, instance, startedAt, end, text, missedUntil);
   }
 
   public Bytes encode() {
@@ -111,7 +110,7 @@ public record HistoryLine(
         .withAny("until", missedUntil)
         .with("outcome", outcome)
         .with("attempt", attempt)
-        .with("manual", isManual)
+        .with("manual", manual)
         .with("instance", instance)
         .with("started", startedAt)
         .with("ended", endedAt)

@@ -1,5 +1,6 @@
 package io.cornerstone.recipes.job.internal.layout;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.recipes.JobRecord.Outcome;
 import io.cornerstone.recipes.JobStatus;
@@ -20,15 +21,15 @@ import java.util.Optional;
 public record JobView(
     String schedule,
     Optional<Instant> nextRun,
-    boolean isPaused,
-    boolean isRequested,
+    boolean paused,
+    @JsonIgnore boolean isRequested,
     Optional<String> runningOn,
-    long runToken,
-    boolean isStuck,
-    Optional<JobState.Attempt> attempt,
+    @JsonIgnore long runToken,
+    boolean stuck,
+    @JsonIgnore Optional<JobState.Attempt> attempt,
     Optional<Instant> lastSuccess,
-    Optional<Outcome> lastOutcome,
-    Instant created,
+    @JsonIgnore Optional<Outcome> lastOutcome,
+    @JsonIgnore Instant created,
     List<String> instances)
     implements JobStatus {
   private static final JobState UNREADABLE =
@@ -65,7 +66,18 @@ public record JobView(
                 live.instances().stream().map(one -> one.declared().instance()).sorted().toList()));
   }
 
+  @Override
+  public boolean isPaused() {
+    return paused;
+  }
+
+  @Override
+  public boolean isStuck() {
+    return stuck;
+  }
+
   /** Returns false if the state is damaged or from a later version. Its times then mean nothing. */
+  @JsonIgnore
   public boolean isReadable() {
     return !schedule.equals(UNREADABLE.position().schedule());
   }
