@@ -5,6 +5,7 @@ import io.cornerstone.client.kv.KeyValue;
 import io.cornerstone.client.txn.Op;
 import io.cornerstone.client.txn.TxnResult;
 import io.cornerstone.internal.environment.ParkingFuture;
+import io.cornerstone.internal.environment.Waiting;
 import io.cornerstone.recipes.internal.layout.ItemIds;
 import io.cornerstone.recipes.internal.layout.QueueKeys;
 import io.cornerstone.recipes.internal.layout.QueueKeys.ItemPart;
@@ -80,12 +81,12 @@ public final class QueueMeter {
     return ParkingFuture.allOf(inReady, inLater, inDead, front)
         .thenApply(_ ->
             new Reading(
-                inReady.join(),
-                inLater.join(),
-                inDead.join(),
+                Waiting.join(inReady),
+                Waiting.join(inLater),
+                Waiting.join(inDead),
                 due.count(),
                 due.since(),
-                items(front.join())));
+                items(Waiting.join(front))));
   }
 
   private static List<Item> items(List<FrontItems.Item> front) {
