@@ -50,11 +50,8 @@ module io.cornerstone.recipes {
       io.cornerstone.spring;
   exports io.cornerstone.recipes.sync;
 
-  // For Jackson, which writes values through private methods and internal classes.
+  // For Jackson, which writes values through private methods.
   opens io.cornerstone.recipes;
-  opens io.cornerstone.recipes.job.internal.layout to
-      com.fasterxml.jackson.databind,
-      tools.jackson.databind;
   opens io.cornerstone.recipes.queue;
 
   // A qualified export does not reach a jar on the class path, where Surefire puts the dependencies
