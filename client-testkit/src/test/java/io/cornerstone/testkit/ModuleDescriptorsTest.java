@@ -29,6 +29,15 @@ class ModuleDescriptorsTest {
         .containsExactlyInAnyOrderElementsOf(packages(module, "exports ([\\w.]+) to\\b"));
   }
 
+  /** The JVM refuses to read a module that does. */
+  @ParameterizedTest
+  @ValueSource(strings = {"client-core", "client-recipes", "server-embedded", "client-testkit"})
+  void noDirectiveNamesAPackageTwice(String module) throws IOException {
+    assertThat(packages(module, "(?m)^ *((exports|opens) [\\w.]+)"))
+        .isNotEmpty()
+        .doesNotHaveDuplicates();
+  }
+
   @Test
   void allThatTheKitUsesIsExportedToIt() throws IOException {
     String toTheKit = "exports ([\\w.]+)(;| to[^;]*io\\.cornerstone\\.testkit)";
